@@ -199,6 +199,10 @@ impl Place {
     pub fn as_node(&self) -> Option<&str> {
         if let Self::Node(name) = self { Some(name) } else { None }
     }
+    /// The id of a daemon of this kind.
+    pub fn as_daemon(&self, kind: &str) -> Option<&str> {
+        if let Self::Daemon(name) = self { name.strip_prefix(kind)?.strip_prefix('.') } else { None }
+    }
     /// `Place::daemon("mon", "a")`
     pub fn daemon(kind: &str, id: impl fmt::Display) -> Self {
         Self::Daemon(format!("{kind}.{id}"))

@@ -4,6 +4,7 @@
 //! read and correct. Nothing there is about one incident; what a cluster says is held against all of them.
 
 mod condition;
+mod failures;
 mod health;
 mod options;
 mod pattern;
@@ -19,7 +20,8 @@ use aho_corasick::{AhoCorasick, MatchKind};
 use serde::Deserialize;
 
 pub use condition::{Change, Condition, Subject, filled};
-pub use health::health_code;
+pub use failures::{Failure, Step};
+pub use health::{health_code, health_message};
 pub use options::{Choice, Mclock, choices};
 pub use pattern::{Pattern, Sentence, Words};
 pub use refusals::first_complaints;
@@ -40,6 +42,7 @@ const FILES: &[(&str, &str)] = &[
 #[serde(deny_unknown_fields, default)]
 struct File {
     product: String,
+    failures: Vec<Failure>,
     objects: Vec<Origin>,
     settings: Vec<Setting>,
     faults: Vec<Fault>,
@@ -143,6 +146,7 @@ pub struct Fault {
 /// All that is known, and indexes of it.
 pub struct Knowledge {
     messages: Vec<Written>,
+    failures: Vec<Failure>,
     objects: Vec<Origin>,
     settings: Vec<Setting>,
     faults: Vec<Fault>,
@@ -157,6 +161,7 @@ pub fn all() -> &'static Knowledge {
     static ALL: LazyLock<Knowledge> = LazyLock::new(|| {
         let mut all = Knowledge {
             messages: vec![],
+            failures: vec![],
             objects: vec![],
             settings: vec![],
             faults: vec![],
@@ -169,6 +174,7 @@ pub fn all() -> &'static Knowledge {
             // The files are part of the program; a test reads each.
             let file: File = serde_saphyr::from_str(&rest).unwrap_or_default();
             all.messages.extend(messages);
+            all.failures.extend(file.failures);
             all.objects.extend(file.objects);
             all.settings.extend(file.settings);
             all.faults.extend(file.faults);
@@ -273,7 +279,8 @@ impl Knowledge {
         let of_faults = self.faults.iter().flat_map(|fault| [&fault.means, &fault.cure]);
         let of_settings = self.settings.iter().map(|setting| &setting.value);
         let of_choices = choices().iter().flat_map(Choice::sentences);
-        of_messages.chain(of_objects).chain(of_faults).chain(of_settings).chain(of_choices)
+        let of_failures = self.failures.iter().flat_map(Failure::sentences);
+        of_messages.chain(of_failures).chain(of_objects).chain(of_faults).chain(of_settings).chain(of_choices)
     }
 
     /// Whether a line looks like a fault and is none.
@@ -305,7 +312,7 @@ mod tests {
 
     /// Places that are filled from what surrounds a finding, not from the message.
     const SURROUNDINGS: &[&str] =
-        &["ns", "operator_ns", "cluster", "rook", "node", "object", "object_ns", "object_kind"];
+        &["ns", "operator_ns", "cluster", "rook", "node", "mon", "osd", "object", "object_ns", "object_kind"];
 
     #[test]
     fn every_file_can_be_read() {

@@ -30,7 +30,7 @@ use crate::state::State;
 use faults::{behind_trace, is_fault, is_routine};
 use sayings::Saying;
 
-pub use looks::only_looks;
+pub use looks::{has_cure, only_looks};
 
 /// At most this many findings are read on from: the first, as checks order them from the ground up.
 const AT_MOST: usize = 12;
@@ -390,6 +390,9 @@ fn surroundings(facts: &Facts<'_>, finding: &Finding) -> Words {
     let mut words = finding.objects.first().map(|object| named_by(facts, object)).unwrap_or_default();
     if let Some(node) = finding.at.iter().find_map(|place| place.as_node()) {
         words.insert("node".to_owned(), node.to_owned());
+    }
+    for kind in ["mon", "osd"] {
+        words.extend(finding.at.iter().find_map(|place| place.as_daemon(kind)).map(|id| (kind.into(), id.into())));
     }
     words
 }

@@ -36,7 +36,7 @@ macro_rules! states {
         [$($near:ident),* $(,)?] $(, anywhere [$($far:ident),* $(,)?])?;
     )+) => {
         /// What holds while all is well. A state rests only on earlier ones.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Deserialize)]
         pub enum State { $($state),+ }
 
         impl State {

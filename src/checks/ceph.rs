@@ -3,7 +3,6 @@
 mod bad_copy;
 pub mod bucket_claim_pending;
 pub mod bucket_claimed_twice;
-mod certificate;
 mod crowded;
 pub mod dashboard_port;
 mod dashboard_services;
@@ -17,7 +16,6 @@ pub mod mds_down;
 mod mds_standby;
 mod mds_trouble;
 mod mds_unowned;
-mod meanings;
 pub mod mgr_down;
 pub mod mgr_module_error;
 mod mgr_unheard;
@@ -54,7 +52,6 @@ use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why
 use crate::objects::ceph::{Health, HealthCheck, Pool, Status};
 use crate::objects::rook::CephCluster;
 use crate::say;
-pub(crate) use meanings::meaning;
 
 /// The check that reports this health code; none if it is CEPH001's. Only checks that exist may own a code, or
 /// it would be lost.

@@ -2,7 +2,6 @@
 
 pub mod ceph_versions_mixed;
 pub mod chart_not_applied;
-mod gates;
 pub mod image_overridden;
 pub mod known_bad_version;
 pub mod moving_tag;

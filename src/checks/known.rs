@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::opr::operator;
 use crate::check::{Evidence, FixKind, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Settled, kinds};
-use crate::knowledge::{self, Condition, Fault, Product, Sentence, Subject, Versions, Words, filled, version};
+use crate::knowledge::{self, Condition, Failure, Fault, Product, Sentence, Subject, Versions, Words, filled, version};
 use crate::lang::Text;
 use crate::objects::kube::Pod;
 
@@ -109,6 +109,12 @@ pub(crate) fn cure_by(cure: &'static Sentence, run: &[Sentence], words: &Words) 
     let commands: Vec<String> = run.iter().filter_map(|run| run.command(words)).collect();
     let fix = if commands.is_empty() { FixKind::Advice } else { FixKind::Guided };
     Remedy { commands, fix, ..Remedy::guided(cure.text(words)) }
+}
+
+/// The remedy for a step that fails.
+pub(crate) fn cure_of(failure: &'static Failure, words: &Words) -> Remedy {
+    let commands = failure.run.iter().filter_map(|run| run.command(words));
+    commands.fold(Remedy::guided(failure.cure()), Remedy::command)
 }
 
 /// Where a field of a pod is set, so that its operator does not take it back.

@@ -26,7 +26,6 @@ pub mod pod_failing;
 pub mod pods_not_created;
 pub(crate) mod probes;
 pub(crate) mod quantity;
-mod refusals;
 pub mod restarts_repeatedly;
 mod scheduler;
 pub mod service_proxy_down;

@@ -7,10 +7,11 @@ use super::checks;
 use crate::causes::possible;
 use crate::check::Check;
 use crate::checks::ceph::health_code;
-use crate::checks::ceph::{meaning, owner};
+use crate::checks::ceph::owner;
 use crate::cli::Format;
 use crate::exit::Failed;
 use crate::fix::plans;
+use crate::knowledge::{Words, health_message};
 use crate::lang::page::{Block, blocks};
 use crate::lang::{Lang, Text, phrase};
 use crate::lookup;
@@ -66,16 +67,16 @@ pub(super) fn run(name: &str, format: Format, lang: Lang, screen: &Screen) -> Re
 pub(super) fn document(name: &str) -> Result<Value, Failed> {
     let (_, explained) = found(name)?;
     let mut document = serde_json::to_value(&explained)?;
-    if let Some(known) = explained.health_code.as_deref().and_then(meaning) {
-        document["healthCodeMeans"] = known.means.english().into();
-        document["healthCodeRemedy"] = known.remedy.english().into();
+    if let Some(known) = explained.health_code.as_deref().and_then(health_message) {
+        document["healthCodeMeans"] = known.means.text(&usual_names()).english().into();
+        document["healthCodeRemedy"] = known.cure.text(&usual_names()).english().into();
     }
     Ok(document)
 }
 
 fn found(name: &str) -> Result<(&'static Check, Explained), Failed> {
     let code = name.to_ascii_uppercase();
-    let (check, health_code) = match (owner(&code), meaning(&code)) {
+    let (check, health_code) = match (owner(&code), health_message(&code)) {
         (Some(owner), _) => (lookup::check(owner), Some(code)),
         (None, Some(_)) => (Ok(&health_code::CHECK), Some(code)),
         (None, None) => (lookup::check(name), None),
@@ -144,15 +145,22 @@ fn human(explained: &Explained, check: &Check, lang: Lang, width: usize) -> Stri
     page.finish()
 }
 
+/// A page is about no cluster: it has the names of Rook's examples.
+fn usual_names() -> Words {
+    ["ns", "operator_ns", "cluster"].map(|name| (name.to_owned(), "rook-ceph".to_owned())).into()
+}
+
 /// What a health code of Ceph means, and who reports it here.
 fn of_ceph(page: &mut Page, code: &str, check: &Check, lang: Lang) {
-    match meaning(code) {
-        Some(known) => {
-            page.hang(&[(Ink::Bold, code), (Ink::Plain, ": ")], Ink::Plain, &known.means.told(lang));
-            page.hang(&[(Ink::Plain, "  → ")], Ink::Plain, &known.remedy.told(lang));
-            known.commands.iter().for_each(|words| page.line("    ", Ink::Command, &format!("ceph {words}")));
-        }
-        None => page.hang(&[], Ink::Plain, &say!("{} of Ceph is reported by {}:", code, check.code).told(lang)),
+    if let Some(known) = health_message(code) {
+        let words = usual_names();
+        page.hang(&[(Ink::Bold, code), (Ink::Plain, ": ")], Ink::Plain, &known.means.text(&words).told(lang));
+        page.hang(&[(Ink::Plain, "  → ")], Ink::Plain, &known.cure.text(&words).told(lang));
+        let commands = known.run.iter().filter_map(|run| run.command(&words));
+        commands.for_each(|command| page.line("    ", Ink::Command, &command));
+    }
+    if owner(code).is_some() {
+        page.hang(&[], Ink::Plain, &say!("{} of Ceph is reported by {}:", code, check.code).told(lang));
     }
     page.blank();
 }

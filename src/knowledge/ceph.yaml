@@ -6974,6 +6974,150 @@ messages:
   run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_mclock_profile high_recovery_ops']
   seen: 'Change to osd_max_backfills on osd.3 did not take effect. Enable osd_mclock_override_recovery_settings before setting this option.'
   source: https://docs.ceph.com/en/latest/rados/configuration/mclock-config-ref/
+- says: '] CEPHADM_{what}:'
+  weak: true
+  means: cephadm manages this cluster and reports a fault
+  cure: Repair it where cephadm runs.
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph orch status']
+  seen: '[WRN] CEPHADM_PAUSED: cephadm background work is paused'
+  source: https://github.com/ceph/ceph/blob/main/doc/cephadm/operations.rst
+- says: '] UPGRADE_{what}:'
+  weak: true
+  means: cephadm manages this cluster and reports a fault
+  cure: Repair it where cephadm runs.
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph orch status']
+  seen: '[WRN] UPGRADE_NO_STANDBY_MGR: Upgrade: Need standby mgr daemon'
+  source: https://github.com/ceph/ceph/blob/main/doc/cephadm/upgrade.rst
+- says: 'OSD_NO_SORTBITWISE'
+  means: the cluster keeps an order of objects that no release since Luminous supports
+  cure: Set the flag.
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set sortbitwise']
+  seen: '[WRN] OSD_NO_SORTBITWISE: ''sortbitwise'' flag is not set'
+  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+- says: 'BLAUM_ROTH_W_IS_NOT_PRIME'
+  means: an erasure-coded pool uses parameters that may lose data
+  cure: Make the pool again with other parameters.
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd erasure-code-profile ls']
+  seen: '[WRN] BLAUM_ROTH_W_IS_NOT_PRIME: 1 or more EC profiles have a w value such that w+1 is not prime. This can result in data corruption'
+  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+- says: 'FS_INLINE_DATA_DEPRECATED'
+  means: a filesystem uses inline data
+  cure: 'Switch it off with "ceph fs set NAME inline_data false".'
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs dump']
+  seen: '[WRN] FS_INLINE_DATA_DEPRECATED: 1 filesystem with deprecated feature inline_data'
+  source: https://github.com/ceph/ceph/blob/main/src/mds/MDSMap.cc
+- says: 'CACHE_POOL_NO_HIT_SET'
+  means: a cache tier does not track which objects are used
+  cure: Remove the cache tier, which Ceph no longer develops.
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool ls detail']
+  seen: '[WRN] CACHE_POOL_NO_HIT_SET: 1 cache pools are missing hit_sets'
+  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+failures:
+- step: osd-start
+  says: ['OOMKilled']
+  means: it was killed for memory
+  cure: 'raise the OSD''s memory limit in spec.resources of the CephCluster, or free memory on its node'
+  lacks: [PodLives]
+  seen: OOMKilled
+  source: https://kubernetes.io/docs/tasks/configure-pod-container/assign-memory-resource/
+- step: osd-start
+  says: ['ENOSPC from bluestore', 'No space left on device']
+  means: its disk is full to the last byte
+  cure: 'add space first: grow the disk or PVC of the OSD, then restart it; delete nothing on the disk'
+  lacks: [Space]
+  seen: ' ** ERROR: osd init failed: (28) No space left on device'
+  source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
+- step: osd-start
+  says: ['No key available with this passphrase']
+  means: its encrypted device does not open with the key that Rook has
+  cure: 'find the right key, or the data is lost: the Secret or the key management service was restored or rotated'
+  lacks: [Key]
+  alone: true
+  seen: No key available with this passphrase.
+  source: https://github.com/rook/rook/pull/11338
+- step: osd-start
+  says: ['failed to read label for /dev/ceph-']
+  means: its logical volume is not active on the node, as it may be after a reboot
+  cure: activate the logical volumes on the node (vgchange -ay), then delete the pod; see to it that lvm2 does so at every boot (its services, and the filters in lvm.conf). Only if vgs does not show the volume group there, its disk is missing
+  lacks: []
+  seen: 'stderr: failed to read label for /dev/ceph-839de169-4203-4156-811e-931a05741e95/osd-block-cec8622b-290f-49fd-84fa-29420d025686: (2) No such file or directory'
+  source: https://github.com/rook/rook/issues/5027
+- step: osd-start
+  says: ['no disk found with OSD ID', 'with osd_fsid', 'failed to read label for']
+  means: 'no disk of its node carries this OSD: gone, renamed, wiped or prepared again'
+  cure: 'look for the disk on the host (lsblk, ceph-volume lvm list, ceph-volume raw list); if it is gone for good, replace the OSD by Rook''s procedure'
+  lacks: []
+  alone: true
+  seen: no disk found with OSD ID 3
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/spec.go
+- step: osd-start
+  says: ['!= my id']
+  means: its disk holds another OSD
+  cure: find out which device belongs to which OSD (ceph-volume raw list on the host) before anything else
+  lacks: []
+  alone: true
+  seen: debug 2025-03-01T08:00:00.000+0000 7f1c2d3e4f00 -1 OSD id 3 != my id 4
+  source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
+- step: osd-start
+  says: ['mkfs failed, (17) File exists', '_read_fsid unparsable uuid']
+  means: its directory holds what an earlier installation left
+  cure: clean dataDirHostPath of that OSD on the host, only if no cluster needs what is in it, then restart the operator
+  lacks: []
+  alone: true
+  seen: bluestore(/var/lib/rook/osd17) mkfs failed, (17) File exists
+  source: https://github.com/rook/rook/issues/928
+- step: osd-start
+  says: ['_lock_fsid failed to lock']
+  means: another process still holds its disk
+  cure: kill the old ceph-osd process of this OSD on its node (pgrep -af ceph-osd, then kill the older one), or reboot the node. It belongs to a deleted pod, or to a container that the runtime lost at its restart. The new pod then starts by itself; no data is lost
+  lacks: []
+  alone: true
+  seen: bluestore(/var/lib/ceph/osd/ceph-1) _lock_fsid failed to lock /var/lib/ceph/osd/ceph-1/fsid (is another ceph-osd still running?)(11) Resource temporarily unavailable
+  source: https://github.com/rook/rook/issues/7943
+- step: osd-start
+  says: ['unable to find any IPv4 address in networks', 'unable to find any IPv6 address in networks']
+  means: its pod has no address of the storage network
+  cure: compare the addresses of the pod with public_network and cluster_network, and with the network attachments
+  lacks: [Attached, Multus, StorageNetwork]
+  seen: 'unable to find any IPv6 address in networks ''fd00:20::/64'' interfaces '''''
+  source: https://github.com/rook/rook/issues/12670
+- step: osd-start
+  says: ['unable to obtain rotating service keys']
+  means: 'it gets no service keys: its clock is wrong, or the monitors do not answer'
+  cure: 'compare the clock of its node with the monitors'', then look at the monitors'
+  lacks: [Clock, MonClock, Quorum]
+  seen: osd.3 0 unable to obtain rotating service keys; retrying
+  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+- step: osd-start
+  says: ['handle_auth_bad_method', 'init authentication failed', 'monclient: keyring not found', 'osd init failed: (1) Operation not permitted']
+  means: the monitors reject its key
+  cure: 'compare the key in the OSD''s directory with the one of `ceph auth get`; a restart of its pod fetches the key again, unless this image cannot read keys of a newer Ceph'
+  lacks: [OsdMap]
+  seen: ' ** ERROR: osd init failed: (1) Operation not permitted'
+  source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
+- step: osd-start
+  says: ['authenticate timed out']
+  means: the monitors do not answer it
+  cure: fix the network from node to monitors (ports 3300 and 6789)
+  lacks: [Quorum, PodReached, StorageNetwork]
+  seen: 'monclient(hunting): authenticate timed out after 300'
+  source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-common-issues.md
+- step: osd-start
+  says: ['Input/output error']
+  means: its disk fails to read or write
+  cure: 'look at the disk on the host (kernel log, SMART); if it is dead, replace the OSD by Rook''s procedure once its data is safe'
+  lacks: []
+  alone: true
+  seen: ' ** ERROR: osd init failed: (5) Input/output error'
+  source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
+- step: osd-start
+  says: ['Corruption:']
+  means: its database is damaged
+  cure: leave the OSD down while other copies recover, then recreate it; repair it only if its data has no other copy
+  lacks: []
+  alone: true
+  seen: 'Corruption: error in middle of record'
+  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-mon.rst
 objects:
 - object: Secret rook-ceph-mon
   made_by: the operator, once, when the cluster is created; it holds the fsid and the first keys

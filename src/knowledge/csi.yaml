@@ -5919,6 +5919,43 @@ messages:
   run: ['kubectl get volumesnapshots -A --sort-by=.metadata.creationTimestamp', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config get mds mds_max_snaps_per_dir']
   seen: 'rpc error: code = Internal desc = rados: ret=-31, Too many links: "error in mkdir /volumes/csi/csi-vol-1/.snap/csi-snap-101"'
   source: https://github.com/ceph/ceph/blob/main/src/common/options/mds.yaml.in
+failures:
+- step: addons-connection
+  says: ['failed to review token']
+  means: 'the sidecar may not review the controller''s token'
+  cure: 'let the sidecar''s ServiceAccount create tokenreviews.authentication.k8s.io (Rook''s common.yaml of this release)'
+  seen: 'Connection failed: rpc error: code = Unknown desc = failed to review token tokenreviews is forbidden. Retrying attempt 2/3.'
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
+- step: addons-connection
+  says: [Unauthenticated]
+  means: 'the sidecar refuses the controller''s token'
+  cure: use one release for controller and sidecars, with authentication on both sides or on none
+  seen: 'Connection failed: rpc error: code = Unauthenticated desc = invalid token. Retrying attempt 1/3.'
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
+- step: addons-connection
+  says: ['authentication handshake failed']
+  means: only one side of the connection speaks TLS
+  cure: use one release for controller and sidecars, with authentication on both sides or on none
+  seen: 'ERROR Failed to establish connection with sidecar {"error": "rpc error: code = Unavailable desc = connection error: desc = transport: authentication handshake failed: tls: first record does not look like a TLS handshake"}'
+  source: https://github.com/csi-addons/kubernetes-csi-addons/issues/750
+- step: addons-connection
+  says: ['connection refused']
+  means: 'nothing listens on the sidecar''s port'
+  cure: look at the log of container csi-addons in that pod
+  seen: 'Failed to establish connection with sidecar: dial tcp 10.0.0.3:9070: connect: connection refused'
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
+- step: addons-connection
+  says: ['deadline exceeded', 'i/o timeout']
+  means: its packets do not arrive
+  cure: 'let the NetworkPolicies and firewalls admit the controller to the sidecar''s port'
+  seen: 'Failed to establish connection with sidecar: context deadline exceeded'
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
+- step: addons-connection
+  says: ['failed to resolve endpoint']
+  means: the pod that it names is gone
+  cure: delete the CSIAddonsNode; the sidecar of the pod that runs now makes its own
+  seen: 'failed to resolve endpoint "pod://csi-rbdplugin-x7k2p.rook-ceph:9070"'
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
 objects:
 # ConfigMaps
 - object: ConfigMap ceph-csi-config

@@ -1,11 +1,26 @@
-//! Which health code a sentence of Ceph belongs to: `ceph status` tells the sentence alone.
+//! Ceph's health codes: what one means, and which one a sentence belongs to, as `ceph status` tells the sentence alone.
 
 use std::collections::BTreeSet;
 
-use super::all;
+use super::{Message, all};
 
 /// Of the words of a known sentence, at least so many in a hundred are in another one of the same code.
 const ALIKE: usize = 60;
+
+/// What a code means in any cluster. `MDS_HEALTH_` of the documentation is `MDS_` in the code.
+pub fn health_message(code: &str) -> Option<&'static Message> {
+    let code = code.replacen("MDS_HEALTH_", "MDS_", 1);
+    let line = format!("[WRN] {code}:");
+    let family = format!("] {}_", code.split_once('_')?.0);
+    let is_of_code = |message: &&Message| match parts(&message.seen) {
+        Some((_, seen, _)) if message.conditions.is_empty() => {
+            seen == code || (message.weak && message.says.find(&line).is_some())
+        }
+        _ => false,
+    };
+    let messages = all().messages.iter().filter(|it| it.has(&family)).filter_map(|it| it.message());
+    messages.filter(is_of_code).min_by_key(|it| (it.weak, !it.releases.is_empty(), it.says.find(&line).is_none()))
+}
 
 /// The severity (`WRN`, `ERR`) and the code of a sentence; none if it is not like any that is known.
 pub fn health_code(sentence: &str) -> Option<(&'static str, &'static str)> {
@@ -40,6 +55,17 @@ fn words(text: &str) -> BTreeSet<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn codes_are_found_in_every_spelling() {
+        let seen = |code: &str| health_message(code).and_then(|message| parts(&message.seen)).map(|(_, code, _)| code);
+        for code in ["OSD_FILESTORE", "DEVICE_HEALTH", "MDS_CLIENT_RECALL_MANY", "OSD_UPGRADE_FINISHED"] {
+            assert_eq!(seen(code), Some(code));
+        }
+        assert_eq!(seen("MDS_HEALTH_READ_ONLY"), Some("MDS_READ_ONLY"));
+        assert_eq!(seen("CEPHADM_STRAY_HOST"), Some("CEPHADM_PAUSED"));
+        assert_eq!([seen("SOMETHING_NEW"), seen("OSD_SOMETHING"), seen("OSD")], [None; 3]);
+    }
 
     /// As Ceph 18 and 20 wrote them, other than the sentences that the knowledge holds.
     #[test]

@@ -4585,6 +4585,208 @@ messages:
   run: ['kubectl -n {object_ns} get {object_kind} {object} -o yaml']
   seen: 'Service "a-store-with-a-name" is invalid: metadata.name: Invalid value: "rook-ceph-rgw-a-store-with-a-name": must be no more than 63 bytes'
   source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apimachinery/pkg/api/validate/content/errors.go
+failures:
+- step: pod-creation
+  says: ['violates PodSecurity']
+  means: 'the namespace''s Pod Security level refuses it'
+  cure: 'allow privileged pods in the namespace: Ceph and CSI need them'
+  run: ['kubectl label ns {object_ns} pod-security.kubernetes.io/enforce=privileged --overwrite']
+  seen: 'Error creating: pods "rook-ceph-mon-a-canary-1" is forbidden: violates PodSecurity "baseline:latest": hostPath volumes (volumes "rook-ceph-log")'
+  source: https://github.com/rook/rook/issues/11755
+- step: pod-creation
+  says: ['security context constraint']
+  means: no security context constraint admits it
+  cure: 'apply the SCCs of Rook''s operator-openshift.yaml, and look at which ServiceAccounts they name'
+  run: ['kubectl get scc rook-ceph rook-ceph-csi -o yaml']
+  seen: 'pods "rook-ceph-mon-a-1" is forbidden: unable to validate against any security context constraint: [provider "restricted-v2": Forbidden: not usable by user or serviceaccount]'
+  source: https://github.com/rook/rook/issues/3541
+- step: pod-creation
+  says: ['exceeded quota', 'failed quota']
+  means: it would exceed a quota of the namespace
+  cure: 'raise the quota, or give the daemon smaller requests in the CephCluster''s resources'
+  run: ['kubectl -n {object_ns} describe resourcequota']
+  seen: 'pods "rook-ceph-detect-version-x" is forbidden: failed quota: compute: must specify limits.cpu for: cmd-reporter,init-copy-binaries'
+  source: https://github.com/kubernetes/apiserver/blob/master/pkg/admission/plugin/resourcequota/controller.go
+- step: pod-creation
+  says: ['failed calling webhook']
+  means: an admission webhook does not answer
+  cure: 'bring the backend back; if it is gone for good, save and delete the webhook''s configuration'
+  run: ['kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations']
+  seen: 'Error creating: Internal error occurred: failed calling webhook "pods.net.example.org": failed to call webhook'
+  source: https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/
+- step: pod-creation
+  says: ['denied the request']
+  means: an admission policy refuses it
+  cure: 'exempt Rook''s namespace from the policy that is named'
+  run: ['kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations']
+  seen: 'Error creating: admission webhook "validation.gatekeeper.sh" denied the request: [psp-privileged-container] Privileged container is not allowed: osd, securityContext: {"privileged": true}'
+  source: https://open-policy-agent.github.io/gatekeeper/website/docs/exempt-namespaces
+- step: pod-creation
+  says: ['serviceaccount "', 'service account ']
+  means: its ServiceAccount does not exist
+  cure: 'create it: by common.yaml of the installed Rook release, for CSI by csi-operator.yaml (Rook 1.18 and later) or the chart ceph-csi-drivers (1.20 and later)'
+  run: ['kubectl -n {object_ns} get serviceaccounts']
+  seen: 'Error creating: pods "rook-ceph-detect-version-" is forbidden: error looking up service account rook-ceph-mirror/rook-ceph-cmd-reporter: serviceaccount "rook-ceph-cmd-reporter" not found'
+  source: https://github.com/rook/rook/issues/7226
+- step: pod-creation
+  says: [PriorityClass]
+  means: its PriorityClass does not exist
+  cure: create it, or correct spec.priorityClassNames of the CephCluster
+  run: ['kubectl get priorityclasses']
+  seen: 'Error creating: pods "rook-ceph-osd-1-77-x" is forbidden: no PriorityClass with name storage-high was found'
+  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/priority/admission.go
+- step: pod-creation
+  says: ['maximum memory usage', 'maximum cpu usage', 'minimum memory usage', 'minimum cpu usage']
+  means: a LimitRange of the namespace refuses its resources
+  cure: 'widen the LimitRange, or change the CephCluster''s resources'
+  run: ['kubectl -n {object_ns} describe limitrange']
+  seen: 'Error creating: pods "rook-ceph-osd-0-5d9c-1" is forbidden: maximum memory usage per Container is 2Gi, but limit is 4Gi'
+  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/limitranger/admission.go
+- step: pod-creation
+  says: ['being terminated']
+  means: its namespace is being deleted
+  cure: find out who deletes the namespace; what Rook protects by finalizers is still there
+  run: ['kubectl get ns {object_ns} -o yaml']
+  seen: 'pods "rook-ceph-mon-a" is forbidden: unable to create new content in namespace rook-ceph because it is being terminated'
+  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go
+- step: placement
+  says: ['node.kubernetes.io/out-of-service']
+  name: taint
+  means: its node still has the taint out-of-service
+  cure: remove the taint out-of-service once the node is healthy again
+  seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/out-of-service: nodeshutdown}.'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+- step: placement
+  says: ['node.kubernetes.io/network-unavailable']
+  name: taint
+  means: a node that could take it has no network
+  cure: 'look at the CNI''s agent on that node'
+  seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/network-unavailable: }.'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+- step: placement
+  says: ['node.kubernetes.io/unreachable']
+  name: node
+  means: a node that could take it is unreachable
+  cure: bring the unreachable node back
+  seen: '0/3 nodes are available: 1 node(s) had untolerated taint {node.kubernetes.io/unreachable: }.'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+- step: placement
+  says: ['node.kubernetes.io/not-ready']
+  name: node
+  means: a node that could take it is not Ready
+  cure: bring the node back
+  seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/not-ready: }.'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+- step: placement
+  says: ['were unschedulable', 'node.kubernetes.io/unschedulable']
+  name: node
+  means: a node that could take it is cordoned
+  cure: uncordon the node, if no maintenance is going on
+  seen: '0/3 nodes are available: 1 node(s) were unschedulable.'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/nodeunschedulable/node_unschedulable.go
+- step: placement
+  says: ['unbound immediate PersistentVolumeClaims']
+  means: its PersistentVolumeClaim is not bound
+  cure: look at the PVC and its StorageClass
+  seen: '0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims.'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
+- step: placement
+  says: ['volume node affinity conflict']
+  means: its volume is where the pod may not run
+  cure: make its placement and the zone of its volume agree
+  seen: '0/3 nodes are available: 3 node(s) had volume node affinity conflict.'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/binder.go
+- step: placement
+  says: [Insufficient]
+  means: no node has enough memory or CPU free
+  cure: free resources, add a node, or lower the request
+  setting: resources
+  seen: '0/3 nodes are available: 3 Insufficient cpu.'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/noderesources/fit.go
+- step: placement
+  says: ['free ports']
+  means: the host ports that it wants are taken
+  cure: find the other pod on the host network that holds the port
+  setting: hostNetwork
+  seen: '0/3 nodes are available: 3 node(s) didn''t have free ports for the requested pod ports.'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/nodeports/node_ports.go
+- step: placement
+  says: ['Too many pods']
+  means: its nodes are full of pods
+  cure: 'add a node or raise the kubelet''s limit of pods'
+  seen: '0/1 nodes are available: 1 Too many pods.'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/noderesources/fit.go
+- step: placement
+  says: ['topology spread constraints']
+  means: its topology spread constraints leave it no node
+  cure: add a node in the domain that has too few, or loosen the constraint
+  setting: affinity
+  seen: '0/3 nodes are available: 3 node(s) didn''t match pod topology spread constraints.'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/podtopologyspread/plugin.go
+- step: placement
+  says: ['anti-affinity']
+  means: its nodes already have one of its kind
+  cure: 'add a node: two of this kind may not share one'
+  setting: affinity
+  seen: '0/3 nodes are available: 3 node(s) didn''t match pod anti-affinity rules.'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
+- step: placement
+  says: ['node affinity/selector']
+  name: selector
+  means: no node matches its placement
+  cure: 'compare the nodes'' labels with its placement'
+  setting: affinity
+  seen: '0/3 nodes are available: 3 node(s) didn''t match Pod''s node affinity/selector.'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go
+- step: placement
+  says: ['untolerated taint']
+  means: it does not tolerate the taints of the nodes
+  cure: give it a toleration, or take the taint off
+  setting: tolerations
+  seen: '0/3 nodes are available: 3 node(s) had untolerated taint {dedicated: storage}.'
+  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+- step: image-pull
+  says: ['no match for platform', 'exec format error', 'no matching manifest']
+  means: 'it is not built for this node''s processor'
+  cure: 'use an image for the node''s architecture'
+  seen: 'failed to pull and unpack image "example.com/ceph:v19": no match for platform in manifest: not found'
+  source: https://github.com/containerd/containerd/blob/main/core/images/image.go
+- step: image-pull
+  says: ['manifest unknown', ': not found', 'name unknown']
+  means: there is no such tag or repository
+  cure: 'correct the image where it is set (spec.cephVersion.image of the CephCluster, or the operator''s ConfigMap)'
+  seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.33": reading manifest v19.2.33 in quay.io/ceph/ceph: manifest unknown'
+  source: https://github.com/docker/distribution/blob/main/registry/api/errcode/register.go
+- step: image-pull
+  says: ['no such host', 'i/o timeout', 'connection refused', 'network is unreachable', 'deadline exceeded', 'tls handshake', 'x509']
+  means: the registry cannot be reached from the node
+  cure: repair DNS, route, proxy or certificate between the node and the registry, or use a mirror
+  seen: 'Failed to pull image "registry.example.com/ceph:v19": tls: failed to verify certificate: x509: certificate signed by unknown authority'
+  source: https://github.com/kubernetes/kubernetes/issues/93556
+- step: image-pull
+  says: ['unauthorized', 'denied', 'authentication required', '403 forbidden']
+  means: the registry refuses access
+  cure: 'check the name of the image and the pull secret of the pod''s service account'
+  seen: 'Failed to pull image "registry.example.com/ceph:v19": unauthorized: authentication required'
+  source: https://github.com/docker/distribution/blob/main/registry/api/errcode/register.go
+- step: image-pull
+  says: ['toomanyrequests', '429']
+  means: the registry limits the rate of pulls
+  cure: wait, or use credentials or a mirror
+  seen: 'Failed to pull image "docker.io/rook/ceph:v1.18.2": toomanyrequests: You have reached your pull rate limit.'
+  source: https://github.com/rook/rook/issues/7213
+- step: image-pull
+  says: ['couldn''t parse image', 'invalid reference format']
+  means: its name is not valid
+  cure: correct the image where it is set
+  seen: 'Failed to apply default image tag "quay.io/ceph/Ceph:v19.2.3": couldn''t parse image name "quay.io/ceph/Ceph:v19.2.3": invalid reference format: repository name (ceph/Ceph) must be lowercase'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/util/parsers/parsers.go
+- step: image-pull
+  says: ['no space left']
+  means: 'the node''s disk is full'
+  cure: free disk space on the node
+  seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.3": copying system image from manifest list: writing blob: storing blob to file "/var/tmp/storage1234/1": write /var/tmp/storage1234/1: no space left on device'
+  source: https://github.com/cri-o/cri-o/blob/main/vendor/go.podman.io/image/v5/storage/storage_dest.go
 objects:
 - object: StorageClass *
   made_by: the administrator, or the chart that made the pool

@@ -3409,6 +3409,95 @@ messages:
   run: ['kubectl get services -A -o wide', 'kubectl get endpointslices -A']
   seen: 'Get "https://10.96.12.7:443/api": dial tcp 10.96.12.7:443: connect: operation not permitted'
   source: https://github.com/cilium/cilium/issues/45184
+failures:
+- step: sandbox
+  says: ['multus.sock']
+  name: multus-socket
+  means: the Multus daemon of the node does not answer
+  cure: restart the Multus pod of that node
+  lacks: [Multus]
+  seen: 'CheckAPIReadyNow: Daemon not reachable over socketfile: Get "http://dummy/healthz": dial unix /run/multus/multus.sock: connect: no such file or directory'
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/docs/thick-plugin.md
+- step: sandbox
+  says: ['kube-ovn-daemon.sock']
+  name: kube-ovn-socket
+  means: kube-ovn-cni of the node does not answer
+  cure: restart the kube-ovn-cni pod of that node
+  lacks: [KubeOvnCni]
+  seen: 'plugin type="kube-ovn" failed (add): RPC failed; Post "http://dummy/api/v1/add": dial unix /run/openvswitch/kube-ovn-daemon.sock: connect: connection refused'
+  source: https://github.com/kubeovn/kube-ovn/blob/master/cmd/cni/cni.go
+- step: sandbox
+  says: ['cannot find a network-attachment-definition']
+  name: nad-missing
+  means: the NetworkAttachmentDefinition does not exist
+  cure: create it, or correct its name and namespace where the pods ask for it
+  lacks: [Attachment]
+  seen: 'error getting delegates: cannot find a network-attachment-definition (backup-net) in namespace (rook-ceph)'
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/k8sclient.go
+- step: sandbox
+  says: ['failed to find plugin "multus']
+  name: multus-plugin
+  means: the Multus pod of the node did not install its plugin
+  cure: restart the Multus pod of that node
+  lacks: [Multus]
+  seen: 'plugin type="multus" name="multus-cni-network" failed (add): failed to find plugin "multus" in path [/var/lib/rancher/k3s/3ccf8a82/bin]'
+  source: https://github.com/k3s-io/k3s/issues/10929
+- step: sandbox
+  says: ['device or resource busy']
+  name: link-busy
+  means: the interface is in a bridge, or has child interfaces of another type
+  cure: set master of the NetworkAttachmentDefinition to the bridge, or use one type, macvlan or ipvlan, for all networks of that interface
+  lacks: []
+  seen: 'plugin type="ipvlan" failed (add): failed to create ipvlan: device or resource busy'
+  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/ipvlan/ipvlan.go
+- step: sandbox
+  says: [NoAvailableAddress]
+  name: range-exhausted
+  means: the Kube-OVN Subnet has no free address
+  cure: widen cidrBlock of the Subnet, or delete the IP objects of pods that no longer exist
+  lacks: [Addresses]
+  seen: E0217 13:16:00.1 1 pod.go:1659] NoAvailableAddress
+  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/ipam/ipam.go
+- step: sandbox
+  says: ['no address allocated']
+  name: no-address
+  means: kube-ovn-controller gave no address
+  cure: restart kube-ovn-controller, which then looks at every pod again
+  lacks: [Addresses, KubeOvnController]
+  seen: 'plugin type="kube-ovn" failed (add): RPC failed; request ip return 500 no address allocated to pod rook-ceph/rook-ceph-osd-1-798wnjcq9l-p6fwv provider ovn, please see kube-ovn-controller logs to find errors'
+  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/handler.go
+- step: sandbox
+  says: ['connection is unauthorized: Unauthorized']
+  name: calico-unauthorized
+  means: 'the token of Calico''s plugin expired'
+  cure: restart the calico-node pod of that node
+  lacks: [PodNetwork]
+  seen: 'plugin type="calico" failed (add): error getting ClusterInformation: connection is unauthorized: Unauthorized'
+  source: https://github.com/projectcalico/calico/issues/5712
+- step: sandbox
+  says: [Unauthorized]
+  name: unauthorized
+  means: the token of Multus expired
+  cure: restart the Multus pod of that node
+  lacks: [Multus]
+  seen: 'Multus: [default/web-0/a476]: error getting pod: Unauthorized'
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/852
+- step: sandbox
+  says: ['readinessindicatorfile']
+  name: default-network-not-ready
+  means: the default network of the node is not up yet
+  cure: bring the pod of the default network on that node to Ready; Multus then goes on by itself
+  lacks: [Multus, PodNetwork]
+  seen: 'have you checked that your default network is ready? still waiting for readinessindicatorfile @ /host/run/multus/cni/net.d/10-ovn-kubernetes.conf. pollimmediate error: timed out waiting for the condition'
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/multus-daemon/main.go
+- step: sandbox
+  says: ['i/o timeout', 'no route to host']
+  name: api-unreachable
+  means: 'the node does not reach the API server''s Service address'
+  cure: restart kube-proxy of that node, or the agent of the network plugin that replaces it
+  lacks: [ServiceAddresses, PodNetwork, KubeOvnCni]
+  seen: 'plugin type="calico" failed (add): error getting ClusterInformation: Get "https://10.96.0.1:443/apis/crd.projectcalico.org/v1/clusterinformations/default": dial tcp 10.96.0.1:443: i/o timeout'
+  source: https://github.com/projectcalico/calico/blob/master/cni-plugin/pkg/plugin/plugin.go
 objects:
 - object: CustomResourceDefinition network-attachment-definitions.k8s.cni.cncf.io
   made_by: the manifest or chart of Multus

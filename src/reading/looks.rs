@@ -26,8 +26,9 @@ const OF_CEPH: &[&str] = &[
     "quorum_status",
     "ps",
     "metadata",
-    "blocklist",
 ];
+/// Words that make a command of Ceph act, whatever else it says: `health mute`, `config set`.
+const ACTS_OF_CEPH: &[&str] = &["set", "mute", "unmute", "rm"];
 
 /// Programs that only look, run in a pod or on a host.
 const LOOKERS: &[&str] = &[
@@ -59,10 +60,31 @@ pub fn only_looks(remedy: &Remedy) -> bool {
     remedy.commands.iter().all(|command| looks(command))
 }
 
+/// Whether a remedy has a command that acts, now or as a remark for later: `# when that is repaired: kubectl …`.
+pub fn has_cure(remedy: &Remedy) -> bool {
+    let later = |command: &str| Some(command.strip_prefix("# ")?.split_once(": ")?.1.to_owned());
+    !only_looks(remedy) || remedy.commands.iter().filter_map(|command| later(command)).any(|command| !looks(&command))
+}
+
 pub(super) fn looks(command: &str) -> bool {
+    command.starts_with('#') || (looks_first(command) && !acts_on_output(command))
+}
+
+/// `… | kubectl apply -f -`, `… | xargs kubectl delete`
+fn acts_on_output(command: &str) -> bool {
+    let is_kubectl = |next: &&str| next.starts_with("kubectl ") || next.starts_with("xargs ");
+    command
+        .split(" | ")
+        .skip(1)
+        .filter(is_kubectl)
+        .any(|next| !looks_first(&next[next.find("kubectl ").unwrap_or(0)..]))
+}
+
+fn looks_first(command: &str) -> bool {
     let words: Vec<&str> = command.split_whitespace().collect();
     if let Some(at) = words.iter().position(|word| ["ceph", "rbd", "rados", "radosgw-admin"].contains(word)) {
-        return words[at..].iter().any(|word| OF_CEPH.contains(word)) && !words.contains(&"set");
+        return words[at..].iter().any(|word| OF_CEPH.contains(word))
+            && !words[at..].iter().any(|word| ACTS_OF_CEPH.contains(word));
     }
     // `kubectl exec pod -- program`, or the program alone.
     let inner = words.iter().position(|word| *word == "--").map_or(&words[..], |at| &words[at + 1..]);
@@ -74,7 +96,7 @@ pub(super) fn looks(command: &str) -> bool {
             !inner.contains(&"set") && !inner.contains(&"add") && !inner.contains(&"del")
         }
         Some(&"kubectl" | &"helm") => words.iter().any(|word| LOOKS.contains(word)),
-        Some(first) => first.starts_with('#'),
+        Some(_) => false,
         None => true,
     }
 }
@@ -96,10 +118,20 @@ mod tests {
             (&["kubectl -n a exec b -- ovn-appctl -t /run/ovn/ovnnb_db.ctl cluster/kick OVN_Northbound x"], false),
             (&["kubectl -n a exec b -- rm /run/x"], false),
             (&["lsblk -f /dev/sdb  # on a"], true),
+            (&["kubectl -n a exec b -- ceph health mute X 1w"], false),
+            (&["curl -sSf https://example.org/crds.yaml | kubectl apply -f -"], false),
+            (&["kubectl get pods -o name | xargs kubectl describe | grep Node"], true),
+            (&["# later: kubectl -n a delete pod b"], true),
             (&[], true),
         ] {
             let remedy = commands.iter().fold(Remedy::guided(say!("x")), |remedy, run| remedy.command(*run));
             assert_eq!(only_looks(&remedy), only, "{commands:?}");
         }
+    }
+
+    #[test]
+    fn a_cure_may_have_to_wait() {
+        let later = |command: &str| Remedy::guided(say!("x")).later("when it is back", command);
+        assert!(has_cure(&later("kubectl uncordon a")) && !has_cure(&later("kubectl get nodes")));
     }
 }

@@ -1,11 +1,12 @@
 use jiff::{SignedDuration, Timestamp};
 
-use super::meanings::{Meaning, meaning};
 use super::{ceph_command, daemons, owner, trimming, tuned};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::known::{cure_by, named_by};
 use crate::checks::opr::older;
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Unknown, Why, kinds};
+use crate::knowledge::health_message;
 use crate::objects::ceph::HealthCheck;
 use crate::say;
 use crate::state::State;
@@ -32,7 +33,7 @@ check! {
     /// # References
     /// Ceph: "Health checks", "CephFS health messages".
     "CEPH001" "health-code" Ceph,
-    needs: [Discovery, CephHealth, CephStatus, CephClusters, Objects],
+    needs: [Discovery, CephHealth, CephStatus, CephClusters, Operators, Objects],
     breaks: Clean,
 }
 
@@ -51,7 +52,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let left = health.checks.iter().filter(|(code, _)| is_left(code));
     let said = |excerpt: String| Evidence::ceph("health detail", excerpt);
     let found = left.map(|(code, check)| {
-        let finding = finding(cluster, code, check, &said);
+        let finding = finding(facts, cluster, code, check, &said);
         match code.as_str() {
             _ if finding.severity == Severity::Info => Ok(finding),
             trimming::CODE => trimming::explain(facts, health, finding),
@@ -83,7 +84,7 @@ fn by_operator(facts: &Facts<'_>, cluster: &Cluster) -> Result<Answered, Gap> {
         let muted = status.health == "HEALTH_OK";
         let mut check = HealthCheck { severity: detail.severity.clone(), muted, ..HealthCheck::default() };
         check.summary.message.clone_from(&detail.message);
-        let mut found = finding(cluster, code, &check, &said);
+        let mut found = finding(facts, cluster, code, &check, &said);
         let page = owner(code).map(|owner| format!("kubectl rookdoctor explain {owner}"));
         found.remedy.commands.splice(..0, page);
         found
@@ -91,19 +92,27 @@ fn by_operator(facts: &Facts<'_>, cluster: &Cluster) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings.collect()))
 }
 
-fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, said: &dyn Fn(String) -> Evidence) -> Finding {
-    let known = meaning(code);
+fn finding(
+    facts: &Facts<'_>,
+    cluster: &Cluster,
+    code: &str,
+    check: &HealthCheck,
+    said: &dyn Fn(String) -> Evidence,
+) -> Finding {
     let message = check.summary.message.trim_end_matches('.');
     let summary = say!("{}: {}", code, message);
-    let remedy = match &known {
-        Some(known) => Remedy::advice(known.remedy.clone()),
-        None => Remedy::advice(say!("see what Ceph's documentation says about {}", code)),
+    let remedy = match health_message(code) {
+        Some(known) => {
+            let mut words = named_by(facts, &ObjectRef::cluster(cluster));
+            words.extend(known.says.find(&format!("{code}: {message}")).into_iter().flat_map(|(_, said)| said));
+            cure_by(&known.cure, &known.run, &words)
+        }
+        None => Remedy::advice(say!("see what Ceph's documentation says about {}", code))
+            .command(ceph_command(cluster, "health detail")),
     };
-    let commands = known.as_ref().map_or(&["health detail"][..], |known| known.commands);
-    let remedy = commands.iter().fold(remedy, |remedy, words| remedy.command(ceph_command(cluster, words)));
     let texts = || check.details().chain([message]);
     let state = if code.starts_with("MDS_") { State::MdsKeepsUp } else { State::Clean };
-    Finding::new(severity(code, check, known.as_ref()), ObjectRef::cluster(cluster), summary, remedy)
+    Finding::new(severity(code, check), ObjectRef::cluster(cluster), summary, remedy)
         .denies(state)
         .detail(code)
         .also(
@@ -126,10 +135,14 @@ fn filesystem(cluster: &Cluster, (kind, id): (&str, &str)) -> Option<ObjectRef> 
     Some(ObjectRef::new(kinds::FILESYSTEM, &cluster.ns, name))
 }
 
-fn severity(code: &str, check: &HealthCheck, known: Option<&Meaning>) -> Severity {
+/// Matters of taste or size: information, whatever Ceph calls them.
+const TASTE: &[&str] =
+    &["TELEMETRY_CHANGED", "DASHBOARD_DEBUG", "OBJECT_MISPLACED", "POOL_NO_REDUNDANCY", "POOL_PG_NUM_NOT_POWER_OF_TWO"];
+
+fn severity(code: &str, check: &HealthCheck) -> Severity {
     let no_outage = code.starts_with("AUTH_INSECURE_");
     match check.severity.as_str() {
-        _ if check.muted || known.is_some_and(|known| known.taste) => Severity::Info,
+        _ if check.muted || TASTE.contains(&code) => Severity::Info,
         "HEALTH_ERR" if !no_outage => Severity::Critical,
         _ => Severity::Warning,
     }
@@ -142,9 +155,9 @@ mod tests {
     #[test]
     fn insecure_keys_are_no_outage() {
         let check = HealthCheck { severity: "HEALTH_ERR".into(), ..HealthCheck::default() };
-        assert_eq!(severity("AUTH_INSECURE_SERVICE_KEY_TYPE", &check, None), Severity::Warning);
-        assert_eq!(severity("POOL_FULL", &check, None), Severity::Critical);
+        assert_eq!(severity("AUTH_INSECURE_SERVICE_KEY_TYPE", &check), Severity::Warning);
+        assert_eq!(severity("POOL_FULL", &check), Severity::Critical);
         let muted = HealthCheck { muted: true, ..check };
-        assert_eq!(severity("POOL_FULL", &muted, None), Severity::Info);
+        assert_eq!(severity("POOL_FULL", &muted), Severity::Info);
     }
 }

@@ -1,12 +1,12 @@
 use jiff::SignedDuration;
 
-use super::certificate::decode;
 use super::serving::lettered;
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, quote};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, quote};
 use crate::checks::opr::{OPERATOR, older, operator_log};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, Select, Settled, Unknown, both, known};
+use crate::knowledge::Step;
 use crate::objects::kube::Event;
 use crate::objects::rook::ObjectStore;
 use crate::say;
@@ -146,7 +146,15 @@ fn tried(store: &ObjectStore) -> Option<Evidence> {
 fn finding(store: &ObjectStore, told: Evidence) -> Finding {
     let object = ObjectRef::of::<ObjectStore>(&store.metadata);
     let (ns, name) = (&object.namespace, &object.name);
-    let (severity, why, fix) = decode(&told.excerpt);
+    let failure = Step::GatewayCertificate.failure(&told.excerpt);
+    let severity = if failure.is_some_and(|failure| failure.serves) { Severity::Warning } else { Severity::Critical };
+    let (why, fix) = match failure {
+        Some(failure) => (failure.why(), failure.cure()),
+        None => (
+            say!("a gateway cannot use its certificate, and does not start"),
+            say!("check that certificate and key match and are complete"),
+        ),
+    };
     let summary = say!("object store {}: {}", name, why);
     let secret = store.spec.gateway.ssl_certificate_ref.as_str();
     let look = if secret.is_empty() {

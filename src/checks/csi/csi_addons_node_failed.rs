@@ -6,7 +6,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both};
-use crate::lang::Words;
+use crate::knowledge::Step;
 use crate::objects::csi_addons::CsiAddonsNode;
 use crate::say;
 
@@ -37,49 +37,6 @@ check! {
     breaks: Addons,
 }
 
-/// Why the controller does not reach a sidecar.
-const WORDS: &[(&str, Words, Words)] = &[
-    (
-        "failed to review token",
-        || say!("the sidecar may not review the controller's token"),
-        || {
-            say!(
-                "let the sidecar's ServiceAccount create tokenreviews.authentication.k8s.io (Rook's common.yaml of this release)"
-            )
-        },
-    ),
-    (
-        "Unauthenticated",
-        || say!("the sidecar refuses the controller's token"),
-        || say!("use one release for controller and sidecars, with authentication on both sides or on none"),
-    ),
-    (
-        "authentication handshake failed",
-        || say!("only one side of the connection speaks TLS"),
-        || say!("use one release for controller and sidecars, with authentication on both sides or on none"),
-    ),
-    (
-        "connection refused",
-        || say!("nothing listens on the sidecar's port"),
-        || say!("look at the log of container csi-addons in that pod"),
-    ),
-    (
-        "deadline exceeded",
-        || say!("its packets do not arrive"),
-        || say!("let the NetworkPolicies and firewalls admit the controller to the sidecar's port"),
-    ),
-    (
-        "i/o timeout",
-        || say!("its packets do not arrive"),
-        || say!("let the NetworkPolicies and firewalls admit the controller to the sidecar's port"),
-    ),
-    (
-        "failed to resolve endpoint",
-        || say!("the pod that it names is gone"),
-        || say!("delete the CSIAddonsNode; the sidecar of the pod that runs now makes its own"),
-    ),
-];
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = facts.cluster()?.operator_ns.as_str();
     let nodes = facts.list::<CsiAddonsNode>(Some(ns), Select::all());
@@ -108,9 +65,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 fn decode(message: &str) -> (Text, Text) {
-    let known = WORDS.iter().find(|(text, ..)| message.contains(text));
-    match known {
-        Some((_, why, fix)) => (why(), fix()),
+    match Step::AddonsConnection.failure(message) {
+        Some(failure) => (failure.why(), failure.cure()),
         None => (say!("its status has the error"), say!("read the log of csi-addons-controller-manager")),
     }
 }
@@ -161,31 +117,4 @@ fn ignored(nodes: &[&CsiAddonsNode]) -> Option<Finding> {
         .command("kubectl get deployments -A -l control-plane=controller-manager,app.kubernetes.io/name=csi-addons");
     let evidence = Evidence::field(&first, "status.state", "none");
     Some(Finding::info(first, summary, remedy).also(objects).detail("ignored").evidence([evidence]))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_controllers_words_are_told_apart() {
-        for (message, why) in [
-            (
-                "Connection failed: rpc error: code = Unknown desc = failed to review token tokenreviews is forbidden. Retrying attempt 2/3.",
-                "review",
-            ),
-            (
-                "Connection failed: rpc error: code = Unauthenticated desc = invalid token. Retrying attempt 1/3.",
-                "refuses",
-            ),
-            ("Connection failed: context deadline exceeded. Retrying attempt 3/3.", "packets"),
-            (
-                "Failed to establish connection with sidecar: dial tcp 10.0.0.3:9070: connect: connection refused",
-                "listens",
-            ),
-            ("something new", "has the error"),
-        ] {
-            assert!(decode(message).0.english().contains(why), "{message}");
-        }
-    }
 }

@@ -2,7 +2,6 @@ use std::collections::BTreeSet;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::gates::{GATES, Gate};
 use super::{others, unstoppable};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
@@ -10,6 +9,7 @@ use crate::checks::ceph::ceph_command;
 use crate::checks::opr::failures::still_failing;
 use crate::checks::opr::{OPERATOR, ago, older, operator_log, operator_object};
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, known};
+use crate::knowledge::Step;
 use crate::lang::clauses;
 use crate::objects::ceph::Status;
 use crate::objects::kube::{Condition, Event, condition};
@@ -110,9 +110,9 @@ fn refused<'s>(facts: &Facts<'s>, cluster: &'s CephCluster, events: &'s [Event])
         return Ok(None);
     }
     let failures = failures(facts, cluster, events)?;
-    let shut = |gate: &&Gate| failures.iter().any(|failure| failure.words.contains(gate.says));
-    let Some(gate) = GATES.iter().find(shut) else { return Ok(None) };
-    let failures: Vec<Failure<'_>> = failures.into_iter().filter(|failure| failure.words.contains(gate.says)).collect();
+    let gate = Step::Upgrade.failures().find(|gate| failures.iter().any(|failure| gate.is_in(failure.words)));
+    let Some(gate) = gate else { return Ok(None) };
+    let failures: Vec<Failure<'_>> = failures.into_iter().filter(|failure| gate.is_in(failure.words)).collect();
     let asked = cluster.metadata.written_by(&["f:spec", "f:cephVersion", "f:image"]).and_then(|writer| writer.time);
     let asked = asked.filter(|_| is_pending(cluster));
     // The condition is recreated with each try.
@@ -128,7 +128,7 @@ fn refused<'s>(facts: &Facts<'s>, cluster: &'s CephCluster, events: &'s [Event])
     let image = &cluster.spec.ceph_version.image;
     let held_by = if gate.name == "health" { circle(cluster) } else { Vec::new() };
     let means = if held_by.is_empty() {
-        (gate.means)()
+        gate.why()
     } else {
         say!("HEALTH_ERR, with codes that only the upgrade clears ({})", held_by.join(", "))
     };
@@ -136,7 +136,7 @@ fn refused<'s>(facts: &Facts<'s>, cluster: &'s CephCluster, events: &'s [Event])
     let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
     let conditions = format!("kubectl -n {ns} get cephcluster {name} -o jsonpath='{{.status.conditions}}'");
     let remedy = if held_by.is_empty() {
-        Remedy::proved(say!("{}; the operator tries again by itself", (gate.opens)())).command(conditions)
+        Remedy::proved(say!("{}; the operator tries again by itself", gate.cure())).command(conditions)
     } else {
         let remedy = Remedy::proved(say!(
             "mute these codes for a week, as they mean no harm to data: the upgrade then goes on by itself within a quarter of an hour. Rotate keys only after every daemon runs {}, as older ones cannot read the new kind",
@@ -155,7 +155,7 @@ fn refused<'s>(facts: &Facts<'s>, cluster: &'s CephCluster, events: &'s [Event])
         errors.map(|(code, detail)| Evidence::field(&object, format!("status.ceph.details[{code}]"), &detail.message));
     let evidence = failures.into_iter().map(|failure| failure.evidence).chain([detected]);
     let evidence: Vec<Evidence> = evidence.chain(errors).collect();
-    Ok(Some(Finding::warning(object, summary, remedy).detail(gate.name).since(since).evidence(evidence)))
+    Ok(Some(Finding::warning(object, summary, remedy).detail(&gate.name).since(since).evidence(evidence)))
 }
 
 /// The errors, if the upgrade that they hold is what ends every one of them.

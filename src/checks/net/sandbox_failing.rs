@@ -5,9 +5,8 @@ use crate::check::{Answered, Finding, ObjectRef, Place, Remedy};
 use crate::checks::ovn;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
-use crate::lang::Words;
+use crate::knowledge::Step;
 use crate::say;
-use crate::state::State;
 
 check! {
     /// # What it looks at
@@ -63,102 +62,19 @@ fn finding(cluster: &Cluster, failure: &Failure<'_>) -> Option<Finding> {
     let node = failure.node_name();
     let summary = say!("{} on {} cannot get a network: {}", failure.victims(cluster), node, failure.error);
     let about = &newest.involved_object;
-    let sign = sign(&failure.error);
-    let advice = sign.map_or_else(|| say!("the event has its error"), |sign| (sign.advice)());
-    let remedy = Remedy::advice(say!("see what the plugin says on {}: {}", node, advice))
-        .command(format!("kubectl -n {} describe pod {}", about.namespace, about.name));
+    let known = Step::Sandbox.failure(&failure.error);
+    let advice = match known {
+        Some(known) => say!("{}: {}", known.why(), known.cure()),
+        None => say!("repair on {} what the plugin's error names", node),
+    };
+    let remedy = Remedy::advice(advice).command(format!("kubectl -n {} describe pod {}", about.namespace, about.name));
     let network = missing_nad(&newest.message).map(|(ns, name)| Place::Network(format!("{ns}/{name}")));
     let network = network.or_else(|| without_address(&newest.message).map(ovn::network));
     let finding = failure.finding(cluster, failure.object(), summary, remedy);
-    Some(finding.detail(sign.map_or("other", |sign| sign.kind)).lacks(sign.map(|sign| sign.lacks)).at(network))
-}
-
-/// What an error means, by a part of its text.
-struct Sign {
-    text: &'static str,
-    /// Its short name, stable from run to run.
-    kind: &'static str,
-    /// What the pods lack by it.
-    lacks: &'static [State],
-    /// Where to look.
-    advice: Words,
-}
-
-const SIGNS: &[Sign] = &[
-    Sign {
-        text: "multus.sock",
-        kind: "multus-socket",
-        lacks: &[State::Multus],
-        advice: || say!("the Multus daemon of the node does not answer"),
-    },
-    Sign {
-        text: "kube-ovn-daemon.sock",
-        kind: "kube-ovn-socket",
-        lacks: &[State::KubeOvnCni],
-        advice: || say!("kube-ovn-cni of the node does not answer"),
-    },
-    Sign {
-        text: "cannot find a network-attachment-definition",
-        kind: "nad-missing",
-        lacks: &[State::Attachment],
-        advice: || say!("the NetworkAttachmentDefinition does not exist"),
-    },
-    Sign {
-        text: "failed to find plugin \"multus",
-        kind: "multus-plugin",
-        lacks: &[State::Multus],
-        advice: || say!("the Multus pod of the node did not install its plugin"),
-    },
-    Sign {
-        text: "device or resource busy",
-        kind: "link-busy",
-        lacks: &[],
-        advice: || say!("the interface is in a bridge, or has child interfaces of another type"),
-    },
-    Sign {
-        text: "NoAvailableAddress",
-        kind: "range-exhausted",
-        lacks: &[State::Addresses],
-        advice: || say!("the Kube-OVN Subnet has no free address"),
-    },
-    Sign {
-        text: "no address allocated",
-        kind: "no-address",
-        lacks: &[State::Addresses, State::KubeOvnController],
-        advice: || say!("kube-ovn-controller gave no address: its log says why"),
-    },
-    Sign {
-        text: "connection is unauthorized: Unauthorized",
-        kind: "calico-unauthorized",
-        lacks: &[State::PodNetwork],
-        advice: || say!("the token of Calico's plugin expired: delete the calico-node pod of the node"),
-    },
-    Sign {
-        text: "Unauthorized",
-        kind: "unauthorized",
-        lacks: &[State::Multus],
-        advice: || say!("the token of Multus expired: delete the Multus pod of the node"),
-    },
-    Sign {
-        text: "readinessindicatorfile",
-        kind: "default-network-not-ready",
-        lacks: &[State::Multus, State::PodNetwork],
-        advice: || say!("the default network of the node is not up yet"),
-    },
-    Sign {
-        text: "i/o timeout",
-        kind: "api-unreachable",
-        lacks: &[State::ServiceAddresses, State::PodNetwork, State::KubeOvnCni],
-        advice: || say!("the node does not reach the API server's Service address"),
-    },
-    Sign {
-        text: "no route to host",
-        kind: "api-unreachable",
-        lacks: &[State::ServiceAddresses, State::PodNetwork, State::KubeOvnCni],
-        advice: || say!("the node does not reach the API server's Service address"),
-    },
-];
-
-fn sign(error: &str) -> Option<&'static Sign> {
-    SIGNS.iter().find(|sign| error.contains(sign.text))
+    Some(
+        finding
+            .detail(known.map_or("other", |known| &known.name))
+            .lacks(known.and_then(|known| known.lacks.as_deref()))
+            .at(network),
+    )
 }

@@ -2,9 +2,10 @@ use std::collections::BTreeMap;
 
 use super::{VERSION_JOBS, daemon_of, rook_pods};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, both};
+use crate::knowledge::Step;
 use crate::objects::kube::{Event, Pod};
 use crate::say;
 
@@ -72,8 +73,12 @@ impl Stuck<'_> {
     /// The kubelet's reason: its message, or an event if the message only says that it backs off.
     fn said(&self) -> Evidence {
         let object = ObjectRef::pod(self.pod);
-        let event = self.events.iter().filter(|event| decode(&event.message).is_some()).max_by_key(|it| it.last_seen());
-        match event.filter(|_| decode(self.message).is_none()) {
+        let event = self
+            .events
+            .iter()
+            .filter(|event| Step::ImagePull.failure(&event.message).is_some())
+            .max_by_key(|it| it.last_seen());
+        match event.filter(|_| Step::ImagePull.failure(self.message).is_none()) {
             Some(event) => Evidence::event(event),
             None => Evidence::field(&object, "state.waiting.message", self.message),
         }
@@ -83,8 +88,9 @@ impl Stuck<'_> {
 /// One image, one cause and one remedy, however many pods wait for it.
 fn finding(image: &str, stuck: &[Stuck<'_>]) -> Finding {
     let evidence: Vec<Evidence> = stuck.iter().map(Stuck::said).collect();
-    let decoded = evidence.iter().find_map(|said| decode(&said.excerpt));
+    let decoded = evidence.iter().find_map(|said| Step::ImagePull.failure(&said.excerpt));
     let (why, fix) = decoded
+        .map(|failure| (failure.why(), failure.cure()))
         .unwrap_or_else(|| (say!("the kubelet does not say why"), say!("pull it by hand on the node to see why")));
     let mut objects = stuck.iter().map(|stuck| ObjectRef::pod(stuck.pod));
     let first = objects.next().unwrap_or_else(|| ObjectRef::node(""));
@@ -94,67 +100,4 @@ fn finding(image: &str, stuck: &[Stuck<'_>]) -> Finding {
     remedy.commands.extend(describe);
     let places = stuck.iter().flat_map(|it| [Some(Place::node(&it.row.node)), daemon_of(it.row)]).flatten();
     Finding::critical(first, summary, remedy).also(objects).detail(image).at(places).evidence(evidence)
-}
-
-/// The kubelet's words told apart. Registries answer a missing repository like missing credentials.
-fn decode(message: &str) -> Option<(Text, Text)> {
-    let message = message.to_lowercase();
-    let any = |texts: &[&str]| texts.iter().any(|text| message.contains(text));
-    Some(if any(&["no match for platform", "exec format error", "no matching manifest"]) {
-        (say!("it is not built for this node's processor"), say!("use an image for the node's architecture"))
-    } else if any(&["manifest unknown", ": not found", "name unknown"]) {
-        (
-            say!("there is no such tag or repository"),
-            say!(
-                "correct the image where it is set (spec.cephVersion.image of the CephCluster, or the operator's ConfigMap)"
-            ),
-        )
-    } else if any(&[
-        "no such host",
-        "i/o timeout",
-        "connection refused",
-        "network is unreachable",
-        "deadline exceeded",
-        "tls handshake",
-        "x509",
-    ]) {
-        (
-            say!("the registry cannot be reached from the node"),
-            say!("repair DNS, route, proxy or certificate between the node and the registry, or use a mirror"),
-        )
-    } else if any(&["unauthorized", "denied", "authentication required", "403 forbidden"]) {
-        (
-            say!("the registry refuses access"),
-            say!("check the name of the image and the pull secret of the pod's service account"),
-        )
-    } else if any(&["toomanyrequests", "429"]) {
-        (say!("the registry limits the rate of pulls"), say!("wait, or use credentials or a mirror"))
-    } else if any(&["couldn't parse image", "invalid reference format"]) {
-        (say!("its name is not valid"), say!("correct the image where it is set"))
-    } else if any(&["no space left"]) {
-        (say!("the node's disk is full"), say!("free disk space on the node"))
-    } else {
-        return None;
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::decode;
-
-    #[test]
-    fn reasons_are_told_apart() {
-        for (message, why) in [
-            (
-                "failed to resolve reference \"quay.io/ceph/ceph:v1.20.4\": quay.io/ceph/ceph:v1.20.4: not found",
-                "no such tag",
-            ),
-            ("dial tcp: lookup quay.io on 10.0.0.2:53: no such host", "reached"),
-            ("pull access denied, repository does not exist or may require authorization", "refuses"),
-            ("no match for platform in manifest: not found", "processor"),
-        ] {
-            assert!(decode(message).is_some_and(|(said, _)| said.english().contains(why)), "{message}");
-        }
-        assert_eq!(decode("Back-off pulling image \"quay.io/ceph/ceph:v1.20.4\""), None);
-    }
 }

@@ -2,12 +2,13 @@ use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 
-use super::refusals::decode;
 use super::{DAEMONS, is_of_rook, other_chart};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::access::{failed_webhook, webhook_object};
+use crate::checks::known::{cure_of, named_by};
 use crate::facts::{Facts, Gap, both, kinds};
+use crate::knowledge::Step;
 use crate::objects::kube::{DaemonSet, Event, Job, ReplicaSet};
 use crate::say;
 
@@ -59,7 +60,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let refusal = Refused { event, owner: owner(event), have, want };
         refused.entry(refusal.cause()).or_default().push(refusal);
     }
-    let findings = refused.values().filter_map(|refused| finding(refused));
+    let findings = refused.values().filter_map(|refused| finding(facts, refused));
     let findings: Result<Vec<Finding>, Gap> = findings.map(|finding| other_chart::explain(facts, finding)).collect();
     Ok(Answered::judged(findings?).blind(owners.blind))
 }
@@ -76,9 +77,9 @@ impl<'e> Refused<'e> {
     /// Owners that share it share one remedy: the namespace, the reason, and the webhook if it is one. What is not
     /// understood is told one by one.
     fn cause(&self) -> (&'e str, &'static str, Option<&'e str>, &'e str) {
-        let (about, reason) = (&self.event.involved_object, decode(&self.event.message));
-        let alone = if reason.texts.is_empty() { about.name.as_str() } else { "" };
-        (&about.namespace, (reason.why)().template, failed_webhook(&self.event.message), alone)
+        let (about, failure) = (&self.event.involved_object, Step::PodCreation.failure(&self.event.message));
+        let (why, alone) = failure.map_or(("", about.name.as_str()), |failure| (failure.why().template, ""));
+        (&about.namespace, why, failed_webhook(&self.event.message), alone)
     }
 
     fn is_outage(&self) -> bool {
@@ -103,11 +104,11 @@ fn pods_of(facts: &Facts<'_>, event: &Event) -> Result<Option<(i32, i32)>, Gap> 
     })
 }
 
-fn finding(refused: &[Refused<'_>]) -> Option<Finding> {
+fn finding(facts: &Facts<'_>, refused: &[Refused<'_>]) -> Option<Finding> {
     let (first, others) = refused.split_first()?;
     let Refused { event, owner, have, want } = first;
-    let (ns, reason) = (&owner.namespace, decode(&event.message));
-    let why = (reason.why)();
+    let (ns, failure) = (&owner.namespace, Step::PodCreation.failure(&event.message));
+    let why = failure.map_or_else(|| say!("the API server refuses its pods"), |failure| failure.why());
     let summary = match others.len() {
         0 => say!("{} {} has {} of {} pods: {}", owner.kind, owner.name, have, want, why),
         1 => say!("{} {} has {} of {} pods, and 1 more lacks pods: {}", owner.kind, owner.name, have, want, why),
@@ -115,8 +116,8 @@ fn finding(refused: &[Refused<'_>]) -> Option<Finding> {
             say!("{} {} has {} of {} pods, and {} more lack pods: {}", owner.kind, owner.name, have, want, more, why)
         }
     };
-    let remedy = Remedy::guided((reason.fix)())
-        .command(reason.command.replace("{}", ns))
+    let remedy = failure
+        .map_or_else(|| Remedy::guided(say!("repair what the event names")), |it| cure_of(it, &named_by(facts, owner)))
         .command(format!("kubectl -n {ns} get events --field-selector reason=FailedCreate --sort-by=.lastTimestamp"));
     let outage = refused.iter().any(Refused::is_outage);
     let severity = if outage { Severity::Critical } else { Severity::Warning };

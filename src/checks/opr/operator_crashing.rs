@@ -2,8 +2,9 @@ use jiff::SignedDuration;
 
 use super::{OPERATOR, older, operator_object, operator_pod};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::facts::{Facts, Gap, Log, LogLine, Settled};
+use crate::knowledge::Step;
 use crate::objects::kube::{ContainerStatus, Pod, Terminated};
 use crate::say;
 use crate::state::State;
@@ -90,8 +91,10 @@ fn finding(
     let killed = end.is_some_and(|end| end.reason == "OOMKilled");
     let (why, fix, lacks) = if killed {
         (say!("it is OOMKilled"), say!("give it more memory, or no limit"), Some(&[State::PodLives][..]))
+    } else if let Some(failure) = words.and_then(|line| Step::OperatorStart.failure(&line.text)) {
+        (failure.why(), failure.cure(), failure.lacks.as_deref())
     } else {
-        decode(words.map_or("", |line| line.text.as_str()))
+        (say!("its last log lines say why"), say!("repair what its last log lines name"), None)
     };
     let summary = say!("the operator crashes ({} restarts): {}", status.restart_count, why);
     let remedy = Remedy::guided(fix)
@@ -111,36 +114,4 @@ fn finding(
         .since(finished)
         .evidence([state])
         .evidence(words.map(|line| Evidence::log(ns, name, OPERATOR, line))))
-}
-
-/// Its last words for a person, what would help, and what it lacks by them.
-fn decode(words: &str) -> (Text, Text, Option<&'static [State]>) {
-    let any = |texts: &[&str]| texts.iter().any(|text| words.contains(text));
-    if any(&["no matches for kind", "could not find the requested resource"]) {
-        (
-            say!("the CRDs are older than it"),
-            say!("apply the CRDs of the operator's own version"),
-            Some(&[State::OperatorMay]),
-        )
-    } else if any(&["is forbidden"]) {
-        (
-            say!("it lacks a permission"),
-            say!("apply the common resources (RBAC) of the operator's own version"),
-            Some(&[State::OperatorMay]),
-        )
-    } else if any(&["i/o timeout", "no route to host", "connection refused", "context deadline exceeded"]) {
-        (
-            say!("it cannot reach the API server"),
-            say!("repair the way from its node to the API server's Service address"),
-            Some(&[State::NodeUp, State::PodReached]),
-        )
-    } else if any(PANIC) {
-        (
-            say!("it panics"),
-            say!("look for the first lines of the panic among Rook's issues, and use the newest patch release"),
-            Some(&[]),
-        )
-    } else {
-        (say!("its last log lines say why"), say!("repair what its last log lines name"), None)
-    }
 }

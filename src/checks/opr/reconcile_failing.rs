@@ -5,8 +5,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, Lack, ObjectRef, Remedy};
 use crate::checks::ceph::rule_limit;
 use crate::facts::{Facts, Gap, Settled, known};
-use crate::knowledge::first_complaints;
-use crate::lang::Words;
+use crate::knowledge::{Step, first_complaints};
 use crate::objects::kube::condition;
 use crate::objects::rook::CephCluster;
 use crate::say;
@@ -36,29 +35,6 @@ check! {
     needs: [Discovery, CephClusters, ClusterEvents, OperatorPods, Logs, Objects, CrushRules, Pools],
     breaks: Reconciles,
 }
-
-/// What an error means, by a part of its text.
-const MEANINGS: &[(&str, Words)] = &[
-    ("waiting for monitors to reach quorum", || {
-        say!("the operator waits for monitors that it cannot reach or that do not form a quorum")
-    }),
-    ("failed to discover network CIDRs", || {
-        say!("the storage networks could not be read: a NAD, its selector or the canary job")
-    }),
-    ("must end with a trailing newline", || say!("the ConfigMap rook-config-override needs a newline at its end")),
-    ("refusing to upgrade", || say!("Ceph is not healthy, and Rook does not upgrade an unhealthy cluster")),
-    ("ceph version job", || {
-        say!("the job that asks the image for its version did not end: image, scheduling or network")
-    }),
-    ("failed the ceph version check", || say!("the image's version could not be read or is not supported")),
-    ("no matches for kind", || say!("the CRDs are older than the operator")),
-    ("is forbidden", || say!("the operator's service account lacks a permission, often after an upgrade")),
-    ("no such host", || say!("a name does not resolve: the cluster's DNS, or the object store's Service")),
-    ("server misbehaving", || say!("a name does not resolve: the cluster's DNS")),
-    ("failed to schedule", || say!("there is no node for a pod")),
-    ("timed out", || say!("a Ceph command got no answer")),
-    ("context deadline exceeded", || say!("a request got no answer in time")),
-];
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut blind = Vec::new();
@@ -134,13 +110,14 @@ fn failed_condition(cluster: &CephCluster) -> Option<Finding> {
 }
 
 fn told(object: ObjectRef, error: &str) -> Finding {
-    let meaning = MEANINGS.iter().find(|(text, _)| error.contains(text)).map(|(_, meaning)| meaning());
-    let meaning = meaning.unwrap_or_else(|| say!("{}", innermost(&first_complaints(error))));
+    let (meaning, cure) = match Step::Reconcile.failure(error) {
+        Some(failure) => (failure.why(), failure.cure()),
+        None => (say!("{}", innermost(&first_complaints(error))), say!("repair what the end of the error names")),
+    };
     let summary = say!("the operator cannot reconcile {} {}: {}", object.kind, object.name, meaning);
-    let remedy = Remedy::open(say!("repair what the end of the error names; the operator tries again by itself"))
-        .command(format!(
-            "kubectl -n {} get events --field-selector reason=ReconcileFailed --sort-by=.metadata.creationTimestamp",
-            object.namespace
-        ));
+    let remedy = Remedy::open(say!("{}; the operator tries again by itself", cure)).command(format!(
+        "kubectl -n {} get events --field-selector reason=ReconcileFailed --sort-by=.metadata.creationTimestamp",
+        object.namespace
+    ));
     Finding::warning(object, summary, remedy)
 }

@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 
-use super::crash_reasons::{Reason, reason};
+use super::crash_reasons::reason;
 use super::memory_target::{Starved, starved};
 use super::{deployment, drains_held, lost_encryption, memory_target, names};
 use crate::check;
@@ -12,6 +12,7 @@ use crate::checks::node::{daemon_of, probes};
 use crate::checks::opr::older;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled};
+use crate::knowledge::{Failure, Step};
 use crate::objects::kube::{ContainerStatus, Event, Pod};
 use crate::say;
 
@@ -52,7 +53,7 @@ struct Crash<'s> {
     id: i64,
     row: &'s PodRow,
     status: &'s ContainerStatus,
-    reason: Option<&'static Reason>,
+    reason: Option<&'static Failure>,
     line: Option<&'s LogLine>,
     /// The probe for which the kubelet ended it.
     probe: Option<&'s Event>,
@@ -71,9 +72,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut crashes = Vec::new();
     for ((row, status), log) in logs.seen {
         let Some(id) = row.daemon_id("rook-ceph-osd-").and_then(|id| id.parse().ok()) else { continue };
-        let told = reason(status, log);
-        let probe = if told.is_none() { probe(facts, row, status)? } else { None };
-        let (reason, line) = (told.map(|(reason, _)| reason), told.and_then(|(_, line)| line));
+        let killed = status.terminated().and_then(|end| Step::OsdStart.failure(&end.reason));
+        let told = log.filter(|_| killed.is_none()).and_then(reason);
+        let (reason, line) = (killed.or(told.map(|(reason, _)| reason)), told.map(|(_, line)| line));
+        let probe = if reason.is_none() { probe(facts, row, status)? } else { None };
         crashes.push(Crash { id, row, status, reason, line, probe });
     }
     let crashing = together(crashes);
@@ -128,8 +130,8 @@ fn together(crashes: Vec<Crash<'_>>) -> Vec<Vec<Crash<'_>>> {
     let mut groups: BTreeMap<(String, i64), Vec<Crash<'_>>> = BTreeMap::new();
     for crash in crashes {
         let key = match crash.reason {
-            Some(reason) if !reason.is_of_disk => ((reason.why)().english(), 0),
-            Some(reason) => ((reason.why)().english(), crash.id),
+            Some(reason) if !reason.alone => (reason.why().english(), 0),
+            Some(reason) => (reason.why().english(), crash.id),
             None => crash.probe.map_or((String::new(), crash.id), |probe| (is_of_start(probe).to_string(), 0)),
         };
         groups.entry(key).or_default().push(crash);
@@ -200,14 +202,14 @@ fn finding(cluster: &Cluster, crashes: &[Crash<'_>]) -> Option<Finding> {
     let who = say!("{}", names(crashes.iter().map(|crash| crash.id)));
     let end = first.status.terminated()?;
     let summary = match first.reason {
-        Some(reason) => say!("{} does not start (container {}): {}", who.clone(), container, (reason.why)()),
+        Some(reason) => say!("{} does not start (container {}): {}", who.clone(), container, reason.why()),
         None => say!("{} does not start: container {} ends with exit code {}", who.clone(), container, end.exit_code),
     };
     let remedy = match first.reason {
-        Some(reason) => (reason.remedy)(),
+        Some(reason) => reason.cure(),
         None => say!("read the last lines of the log, which name the step that fails"),
     };
-    let is_of_disk = first.reason.is_some_and(|reason| reason.is_of_disk);
+    let is_of_disk = first.reason.is_some_and(|reason| reason.alone);
     let remedy = if is_of_disk { Remedy::proved(remedy) } else { Remedy::guided(remedy) };
     let (summary, remedy) = match first.probe {
         Some(probe) => ended_by_probe(cluster, who, probe),
@@ -223,7 +225,7 @@ fn finding(cluster: &Cluster, crashes: &[Crash<'_>]) -> Option<Finding> {
     });
     Some(
         Finding::warning(deployment(ns, id), summary, remedy)
-            .lacks(first.reason.map(|reason| reason.lacks))
+            .lacks(first.reason.and_then(|reason| reason.lacks.as_deref()))
             .also(crashes.iter().skip(1).map(|crash| deployment(ns, crash.id)))
             .at(crashes.iter().filter_map(|crash| daemon_of(crash.row)))
             .at(crashes.iter().map(|crash| Place::node(&crash.row.node)))

@@ -1,0 +1,126 @@
+//! The reasons for which a step fails that a check watches: the start of an OSD, the pull of an image.
+//!
+//! A message is clear wherever it stands. These words are short, and clear only within their step.
+
+use serde::Deserialize;
+
+use super::{Pattern, Sentence, Words, all};
+use crate::lang::Text;
+use crate::state::State;
+
+/// What is tried, and who tells why it fails.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Step {
+    /// The controller of CSI-Addons connects to a sidecar: the status of its CSIAddonsNode.
+    AddonsConnection,
+    /// The disk of an OSD is looked for: the log of the container `activate`.
+    DiskSearch,
+    /// A gateway serves its certificate: its events and log, and the operator.
+    GatewayCertificate,
+    /// The kubelet pulls an image: the events of the pod.
+    ImagePull,
+    /// The operator starts: its last words.
+    OperatorStart,
+    /// An OSD starts: the log of the container that ended.
+    OsdStart,
+    /// A pod is given a node: the scheduler.
+    Placement,
+    /// A workload creates a pod: the API server.
+    PodCreation,
+    /// The operator reconciles a resource: its error.
+    Reconcile,
+    /// A pod gets its network: the innermost error of the CNI plugins.
+    Sandbox,
+    /// The operator upgrades Ceph: its error.
+    Upgrade,
+}
+
+/// One reason for which a step fails.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Failure {
+    step: Step,
+    /// One of them is enough.
+    says: Vec<Pattern>,
+    /// What a check knows it by, and puts into the id of a finding.
+    #[serde(default)]
+    pub name: String,
+    means: Sentence,
+    cure: Sentence,
+    #[serde(default)]
+    pub run: Vec<Sentence>,
+    /// The field of the pod that it is about.
+    #[serde(default)]
+    pub setting: String,
+    /// What must fail for another finding to explain it. Empty: it is its own cause. Absent: not known.
+    #[serde(default)]
+    pub lacks: Option<Vec<State>>,
+    /// Whether each object that fails so has a fault of its own, as a disk has.
+    #[serde(default)]
+    pub alone: bool,
+    /// Whether the object serves in spite of it.
+    #[serde(default)]
+    pub serves: bool,
+    /// A line as the product writes it.
+    pub seen: String,
+    pub source: String,
+}
+
+impl Step {
+    /// Its reasons, the particular before the general.
+    pub fn failures(self) -> impl Iterator<Item = &'static Failure> {
+        all().failures.iter().filter(move |failure| failure.step == self)
+    }
+
+    /// The first reason that these words tell.
+    pub fn failure(self, words: &str) -> Option<&'static Failure> {
+        self.failures().find(|failure| failure.is_in(words))
+    }
+}
+
+impl Failure {
+    pub fn is_in(&self, words: &str) -> bool {
+        self.says.iter().any(|says| says.find(words).is_some())
+    }
+
+    /// The cause, as a clause.
+    pub fn why(&'static self) -> Text {
+        self.means.text(&Words::new())
+    }
+
+    pub fn cure(&'static self) -> Text {
+        self.cure.text(&Words::new())
+    }
+
+    pub(super) fn sentences(&self) -> impl Iterator<Item = &Sentence> {
+        [&self.means, &self.cure].into_iter()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_failure_is_hidden_by_an_earlier_one() {
+        assert!(all().failures.len() > 70);
+        for failure in &all().failures {
+            let found = failure.step.failure(&failure.seen);
+            assert!(found.is_some_and(|found| std::ptr::eq(found, failure)), "{}: {found:?}", failure.seen);
+        }
+    }
+
+    #[test]
+    fn sentences_have_no_places() {
+        let placed = all().failures.iter().flat_map(Failure::sentences).find(|sentence| !sentence.names.is_empty());
+        assert!(placed.is_none(), "{placed:?}");
+    }
+
+    #[test]
+    fn words_count_only_within_their_step() {
+        let words = "quay.io/ceph/ceph:v1.20.4: not found";
+        assert!(Step::ImagePull.failure(words).is_some() && Step::OsdStart.failure(words).is_none());
+        assert!(Step::ImagePull.failure("Back-off pulling image \"quay.io/ceph/ceph:v1.20.4\"").is_none());
+    }
+}
