@@ -9,6 +9,7 @@ mod body;
 pub mod bundle;
 pub mod file_errors;
 mod items;
+mod json_list;
 pub mod kept;
 pub mod kinds;
 pub(crate) mod laid;

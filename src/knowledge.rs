@@ -14,7 +14,8 @@ mod written;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-use std::sync::LazyLock;
+use std::sync::{LazyLock, Once};
+use std::thread;
 
 use aho_corasick::{AhoCorasick, MatchKind};
 use serde::Deserialize;
@@ -185,6 +186,12 @@ pub fn all() -> &'static Knowledge {
         all
     });
     &ALL
+}
+
+/// Begins to read everything on a thread of its own, while the cluster is asked. Without a thread it is read when it is needed.
+pub fn prepare() {
+    static BEGUN: Once = Once::new();
+    BEGUN.call_once(|| drop(thread::Builder::new().spawn(all)));
 }
 
 /// Finds each of these words, in upper and lower case.

@@ -4,13 +4,12 @@
 use std::error::Error;
 use std::ops::Range;
 
+use serde::Deserialize;
 use serde::de::DeserializeSeed;
-use serde::{Deserialize, Deserializer};
 use serde_json::Value;
-use serde_json::value::RawValue;
 
 use super::body::{Body, Packer, Parts};
-use super::parallel;
+use super::json_list::List;
 use super::peek::{Loose, Outline, Without};
 use super::select::Selector;
 use crate::decode::plain;
@@ -129,20 +128,24 @@ impl Entry {
 impl Items {
     /// Finds the objects of a text. Lists are unrolled, and their items get the kind and version that a list of
     /// one kind leaves out.
-    pub fn find(bytes: &[u8]) -> Result<Self, String> {
+    pub fn find(body: &Body) -> Result<Self, String> {
+        if let Some(items) = Self::of_json(body) {
+            return Ok(items);
+        }
+        let bytes = body.bytes()?;
         if bytes.iter().all(u8::is_ascii_whitespace) {
             return Err("the file is empty".into());
         }
-        let plain = plain(bytes.into());
+        let plain = plain(bytes);
         let text = std::str::from_utf8(&plain).map_err(|error| format!("not UTF-8 text: {error}"))?;
-        match Self::of_json(text) {
+        if plain.len() != body.size() && text.trim_start().starts_with('{') {
             // They lie in what was decoded, not in the file.
-            Some(items) if plain.len() != bytes.len() => {
-                Ok(Self { converted: Some(Body::hold(plain.into_owned())), ..items })
+            let decoded = Body::hold(plain.to_vec());
+            if let Some(items) = Self::of_json(&decoded) {
+                return Ok(Self { converted: Some(decoded), ..items });
             }
-            Some(items) => Ok(items),
-            None => Self::of_yaml(text),
         }
+        Self::of_yaml(text)
     }
 
     fn of_yaml(text: &str) -> Result<Self, String> {
@@ -158,27 +161,15 @@ impl Items {
     }
 
     /// The objects of a JSON text, which stay where they are. `None` for what is anything else.
-    fn of_json(text: &str) -> Option<Self> {
-        let json = text.trim_start_matches('\u{feff}').trim_start();
-        if !json.starts_with('{') {
-            return None;
-        }
-        let base = text.len() - json.len();
-        let list: List = serde_json::from_str(json).ok()?;
+    fn of_json(body: &Body) -> Option<Self> {
+        let list = List::of(body)?;
         let (Some(kind), Some(items)) = (list.kind.as_deref().and_then(|kind| kind.strip_suffix("List")), list.items)
         else {
-            let entry = Entry::new(outline(json)?, None, base..text.len());
-            return Some(Self { entries: vec![entry], ..Self::default() });
+            let Loose(outline) = serde_json::from_slice(&body.bytes().ok()?).ok()?;
+            return Some(Self { entries: vec![Entry::new(outline, None, 0..body.size())], ..Self::default() });
         };
-        let version = list.api_version.unwrap_or_default();
-        let defaults = (!kind.is_empty()).then(|| Defaults { kind: kind.to_owned(), version });
-        let entry = |item: &&RawValue| {
-            let at = item.get().as_ptr() as usize - text.as_ptr() as usize;
-            let outline = outline(item.get())?;
-            Some(Entry::new(outline, defaults.as_ref(), at..at + item.get().len()))
-        };
-        let entries = parallel::map(&items.unwrap_or_default(), |items| items.iter().map(entry).collect());
-        let entries = entries.into_iter().collect::<Option<_>>()?;
+        let defaults = (!kind.is_empty()).then(|| Defaults { kind: kind.to_owned(), version: list.api_version });
+        let entries = items.into_iter().map(|(outline, range)| Entry::new(outline, defaults.as_ref(), range)).collect();
         Some(Self { entries, defaults, converted: None })
     }
 
@@ -186,28 +177,6 @@ impl Items {
     pub fn reader<'b>(&'b self, body: &'b Body) -> Result<Reader<'b>, String> {
         Ok(Reader { items: self, parts: self.converted.as_ref().unwrap_or(body).parts()? })
     }
-}
-
-/// What may be a list, as far as it is needed to take it apart.
-#[derive(Default, Deserialize)]
-#[serde(rename_all = "camelCase", default)]
-struct List<'t> {
-    kind: Option<String>,
-    api_version: Option<Value>,
-    /// Whether there are items, and which; what is null has none.
-    #[serde(borrow, deserialize_with = "present")]
-    items: Option<Option<Vec<&'t RawValue>>>,
-}
-
-fn present<'de, D: Deserializer<'de>, T: Deserialize<'de>>(deserializer: D) -> Result<Option<T>, D::Error> {
-    T::deserialize(deserializer).map(Some)
-}
-
-/// What is known of an object from a look over it. All of it is looked over: what cannot be parsed later is found
-/// now.
-fn outline(json: &str) -> Option<Outline> {
-    json.starts_with('{').then_some(())?;
-    serde_json::from_str(json).ok().map(|Loose(outline)| outline)
 }
 
 /// Writes objects down as JSON.
@@ -290,7 +259,7 @@ mod tests {
     /// Every object, as a reader of the file gets them.
     fn objects(bytes: &[u8]) -> Result<Vec<Value>, String> {
         let body = Body::hold(bytes.to_vec());
-        all(&Items::find(bytes)?, &body)
+        all(&Items::find(&body)?, &body)
     }
 
     fn all(items: &Items, body: &Body) -> Result<Vec<Value>, String> {
@@ -326,7 +295,7 @@ mod tests {
         let text = r#"{"kind":"Deployment","spec":{"selector":{"matchLabels":{"env":"prod"}},"template":{"spec":{
             "volumes":[],"containers":[{"name":"a","image":"b","env":[{"name":"X"}],"resources":{}}]}}}}"#;
         let body = Body::hold(text.as_bytes().to_vec());
-        let row = Items::find(text.as_bytes()).unwrap().reader(&body).unwrap().row(0).unwrap();
+        let row = Items::find(&body).unwrap().reader(&body).unwrap().row(0).unwrap();
         assert_eq!(row["spec"]["selector"]["matchLabels"], json!({"env": "prod"}));
         assert_eq!(row["spec"]["template"]["spec"], json!({"containers": [{"name": "a", "image": "b"}]}));
     }
@@ -386,7 +355,7 @@ mod tests {
             {"kind":"Pod","metadata":{"name":"b","labels":[]},"spec":{"nodeName":"w1"},"type":5,"status":{"phase":"Running"}},
             {"kind":"Pod","metadata":null}]}"#;
         let body = Body::hold(text.as_bytes().to_vec());
-        let items = Items::find(text.as_bytes()).unwrap();
+        let items = Items::find(&body).unwrap();
         let objects = all(&items, &body).unwrap();
         let selects = [
             ("", ""),

@@ -40,7 +40,7 @@ pub(super) fn newest(tree: &Tree) -> Timestamp {
             newest_of_log(&String::from_utf8_lossy(&file.bytes().ok()?), today)
         } else {
             is_object_file(path).then_some(())?;
-            file.look_over(|text| newest_of_objects(text, today)).ok()?
+            newest_of_objects(&file.bytes().ok()?, today)
         }
     });
     newest.max().unwrap_or(Timestamp::UNIX_EPOCH)

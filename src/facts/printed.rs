@@ -97,7 +97,8 @@ mod tests {
             let recorded: Value = serde_json::from_str(recorded).unwrap();
             // As a recording is read for a table, without what none shows.
             let text = json!({"kind": "List", "items": recorded["objects"]}).to_string();
-            let (items, body) = (Items::find(text.as_bytes()).unwrap(), Body::hold(text.into_bytes()));
+            let body = Body::hold(text.into_bytes());
+            let items = Items::find(&body).unwrap();
             let mut reader = items.reader(&body).unwrap();
             let objects: Vec<Value> = (0..items.entries.len()).map(|at| reader.row(at).unwrap()).collect();
             let table = table(*kind, &objects.iter().collect::<Vec<_>>(), now).unwrap();

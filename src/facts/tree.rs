@@ -65,17 +65,8 @@ impl File {
 
     /// The objects in it, not parsed.
     pub(super) fn items(&self) -> Result<&Items, &str> {
-        let found = self.items.get_or_init(|| self.body.bytes().and_then(|bytes| Items::find(&bytes)));
+        let found = self.items.get_or_init(|| Items::find(&self.body));
         found.as_ref().map_err(String::as_str)
-    }
-
-    /// Looks at the whole content, and finds the objects in it on the way where that costs little.
-    pub(super) fn look_over<T>(&self, look: impl FnOnce(&[u8]) -> T) -> Result<T, String> {
-        let bytes = self.body.bytes()?;
-        if bytes.starts_with(b"{") {
-            self.items.get_or_init(|| Items::find(&bytes));
-        }
-        Ok(look(&plain(bytes)))
     }
 
     /// Parses the objects in it one by one.

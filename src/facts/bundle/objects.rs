@@ -1,5 +1,6 @@
 //! The objects of one kind, wherever they lie in a recording, and what had to be skipped to find them.
 
+use std::cmp::Reverse;
 use std::collections::HashMap;
 
 use serde_json::Value;
@@ -34,7 +35,19 @@ pub(super) struct Found<'b> {
     pub entry: &'b Entry,
 }
 
+/// Finding the objects of a file of this size takes a while.
+const LARGE: u64 = 1 << 20;
+
 impl Bundle {
+    /// Finds the objects of the large files that every diagnosis reads, side by side. Asked for one after the other, each
+    /// would keep all processors but one waiting.
+    pub fn prepare(&self) {
+        let files = [kinds::POD, kinds::DEPLOYMENT].into_iter().flat_map(|kind| self.files_of(kind, None));
+        let mut large: Vec<&File> = files.map(|(.., file)| file).filter(|file| file.size() > LARGE).collect();
+        large.sort_by_key(|file| Reverse(file.size()));
+        parallel::each(&large, |file| file.items().is_ok());
+    }
+
     /// Every object of a kind, in one namespace or in all; or those of one name.
     pub(super) fn objects(&self, kind: Kind, ns: Option<&str>, name: Option<&str>) -> Result<Objects<'_>, Why> {
         let resource = kind.resource();
