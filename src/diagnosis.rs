@@ -3,6 +3,7 @@
 mod alike;
 mod answer;
 mod asked;
+mod ceph_shell;
 mod clusters;
 pub mod decisions;
 mod explained;
@@ -23,6 +24,7 @@ use jiff::Timestamp;
 use crate::causes;
 use crate::check::{Check, Finding, Place};
 use crate::facts::{Cluster, Fact, Facts, Gap, Source, Store, Unknown, Why};
+use crate::knowledge;
 use crate::objects::rook::CephCluster;
 use crate::overview::{Listing, Overview};
 use crate::reading;
@@ -133,6 +135,10 @@ pub async fn diagnose(
     scope: &Scope,
     progress: Progress<'_>,
 ) -> Vec<Diagnosis> {
+    knowledge::prepare();
+    if let Some(bundle) = source.recorded() {
+        bundle.prepare();
+    }
     let mut reader = rounds::Reader::new(source, scope.timeout, progress);
     let (namespace, clusters) = clusters::discover(&mut reader, scope).await;
     source.clusters(&clusters);
@@ -187,6 +193,7 @@ fn conclude(facts: &Facts<'_>, cluster: Option<&Cluster>, checks: &[&'static Che
     causes::link(facts, &mut findings, &outcomes);
     known_faults::link(&mut findings);
     explained::settle(facts, &mut findings, &read);
+    findings.iter_mut().for_each(|placed| ceph_shell::adapt(facts, &mut placed.finding.remedy));
     if let Some(cluster) = cluster.filter(|cluster| cluster.without_rook) {
         for Placed { finding, .. } in &mut findings {
             finding.remedy = without_rook::adapted(finding.remedy.clone(), cluster);

@@ -4,16 +4,9 @@ use crate::check::{FixKind, Remedy};
 use crate::facts::Cluster;
 use crate::say;
 
-/// How the commands of a toolbox begin. Without one, Ceph is asked where it runs.
-const TOOLBOX: &str = "exec deploy/rook-ceph-tools -- ";
-
 /// The remedy with only what holds there.
 pub(super) fn adapted(remedy: Remedy, cluster: &Cluster) -> Remedy {
-    let commands = remedy.commands.iter().map(|command| match command.split_once(TOOLBOX) {
-        Some((_, command)) => command.to_owned(),
-        None => command.clone(),
-    });
-    let commands: Vec<String> = commands.filter(|command| !is_of_rook(command)).collect();
+    let commands: Vec<String> = remedy.commands.iter().filter(|command| !is_of_rook(command)).cloned().collect();
     let is_for_rook = is_of_rook(&remedy.summary.english());
     if !is_for_rook && commands == remedy.commands {
         return remedy;
@@ -62,7 +55,7 @@ mod tests {
         };
         let of_rook = Remedy::guided(say!("let the operator write it again"))
             .command("kubectl -n csi rollout restart deployment rook-ceph-operator")
-            .command("kubectl -n csi exec deploy/rook-ceph-tools -- ceph auth ls")
+            .command("ceph auth ls")
             .command("kubectl -n csi get pods")
             .auto();
         let adapted_remedy = adapted(of_rook, &cluster);

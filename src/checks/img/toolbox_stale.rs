@@ -60,7 +60,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(vec![finding(cluster, toolbox, used, is_old)]))
 }
 
-fn toolbox<'s>(facts: &Facts<'s>) -> Result<Option<&'s Deployment>, Gap> {
+pub(crate) fn toolbox<'s>(facts: &Facts<'s>) -> Result<Option<&'s Deployment>, Gap> {
     let cluster = facts.cluster()?;
     if cluster.ns != cluster.operator_ns {
         return facts.object::<Deployment>(&cluster.ns, TOOLBOX);
