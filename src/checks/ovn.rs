@@ -116,6 +116,14 @@ pub(crate) fn network(provider: &str) -> Place {
     Place::Network(nad.rsplit_once('.').map_or_else(|| "ovn".to_owned(), |(name, ns)| format!("{ns}/{name}")))
 }
 
+/// The command that makes a Subnet. Which range is free in the networks around the cluster no API shows.
+fn new_subnet(name: &str, mut spec: serde_json::Value) -> String {
+    spec["cidrBlock"] = "<range>".into();
+    let subnet =
+        serde_json::json!({"apiVersion": "kubeovn.io/v1", "kind": "Subnet", "metadata": {"name": name}, "spec": spec});
+    format!("echo {} | kubectl create -f -", crate::shell::quoted(&subnet.to_string()))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -107,11 +107,13 @@ struct Backend {
     commands: Vec<String>,
     /// The tool can take it away.
     auto: bool,
+    /// Nothing serves it, so that it may be left over.
+    is_deserted: bool,
 }
 
 impl Backend {
     fn new(why: Text, fix: Text, command: &str) -> Self {
-        Self { why, fix, commands: vec![command.to_owned()], auto: false }
+        Self { why, fix, commands: vec![command.to_owned()], auto: false, is_deserted: false }
     }
 }
 
@@ -158,7 +160,7 @@ fn backend(facts: &Facts<'_>, webhook: &str, failure: &Failure<'_>) -> Result<Op
         true => say!("look at what lies between the API server and its pods: NetworkPolicy, firewall, the pod's port"),
         false => say!("bring its pods back; if they are gone for good, save the webhook's configuration and delete it"),
     };
-    Ok(Some(Backend::new(why, fix, &command)))
+    Ok(Some(Backend { is_deserted: !ready, ..Backend::new(why, fix, &command) }))
 }
 
 /// The API server does not accept the certificate. One that ran out was mostly renewed in its Secret in time, and the
@@ -193,6 +195,7 @@ fn absent(facts: &Facts<'_>, webhook: &str, name: &str, ns: &str) -> Result<Back
         backend.commands.push(format!("kubectl get {word} {name} -o yaml > {word}-{name}.yaml"));
         backend.commands.push(format!("kubectl delete {word} {name}"));
     }
+    backend.is_deserted = true;
     backend.auto = gone && !found.is_empty() && found.iter().all(|configuration| configuration.is_served_from(ns));
     Ok(backend)
 }
@@ -201,12 +204,15 @@ fn finding(name: &str, failure: Failure<'_>, backend: Backend) -> Finding {
     let summary = say!("admission webhook {} refuses writes: {}", name, backend.why);
     let named = backend.commands.len() > 1;
     let remedy = backend.commands.into_iter().fold(Remedy::proved(backend.fix), Remedy::command);
-    let remedy = if named {
-        remedy
-    } else {
-        remedy.command(format!(
-            "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r '.items[] | select(any(.webhooks[]; .name == \"{name}\")) | .kind + \"/\" + .metadata.name'"
-        ))
+    let find = format!(
+        "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r '.items[] | select(any(.webhooks[]?; .name == \"{name}\")) | .kind + \"/\" + .metadata.name'"
+    );
+    let remedy = match (named, backend.is_deserted) {
+        (true, _) => remedy,
+        (false, false) => remedy.command(find),
+        (false, true) => remedy
+            .command(format!("{find} | xargs kubectl get -o yaml > webhook.yaml"))
+            .later("if it is gone for good", "kubectl delete -f webhook.yaml"),
     };
     let remedy = if backend.auto { remedy.auto() } else { remedy };
     Finding::critical(webhook_object(name), summary, remedy).since(failure.at).evidence([failure.evidence])

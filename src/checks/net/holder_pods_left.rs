@@ -79,8 +79,14 @@ fn finding(holders: &[&DaemonSet], operator: &Deployment, tag: &str, severity: S
         listed(&names)
     ));
     let remedy = holders.iter().fold(remedy, |remedy, it| {
-        remedy.command(format!("kubectl -n {ns} get pods -l {} -o wide", crate::shell::quoted(&it.pod_labels())))
+        let labels = crate::shell::quoted(&it.pod_labels());
+        remedy.later(
+            "when a node is drained",
+            &format!("kubectl -n {ns} delete pod -l {labels} --field-selector spec.nodeName=<node>"),
+        )
     });
+    let remedy =
+        remedy.later("when every node is done", &format!("kubectl -n {ns} delete daemonset {}", names.join(" ")));
     let image = operator.spec.template.spec.containers.first().map_or("", |container| container.image.as_str());
     let counts = holders.iter().zip(&objects).map(|(it, object)| {
         let (wanted, ready) = (it.status.desired_number_scheduled, it.status.number_ready);

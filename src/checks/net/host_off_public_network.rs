@@ -131,7 +131,8 @@ fn finding(
     ))
     .command(ceph_command(cluster, "osd dump"))
     .command(format!("kubectl debug node/{name} -it --profile=sysadmin --image=busybox -- ip route"))
-    .command(format!("kubectl -n {ns} get net-attach-def {nad_name} -o yaml"));
+    .later("if the host lacks the route, until its next boot", &format!("ip route add <range of the pods> dev <interface>  # on {name}"))
+    .later("to add the range of the hosts to ipam.routes", &format!("kubectl -n {ns} edit net-attach-def {nad_name}"));
     let events: Vec<&Event> = group.iter().flat_map(|failing| failing.events.iter().copied()).collect();
     Finding::new(severity, ObjectRef::node(name), summary, remedy)
         .also([object.clone()])

@@ -92,7 +92,7 @@ fn uncovered(node: &str, daemons: &[&PodRow], daemon_set: &ObjectRef) -> Finding
         "let the DaemonSet run on node {}: see its tolerations and node selector against the node's taints and labels; then delete the pods that started without their interface, one by one",
         node
     ))
-    .command(format!("kubectl -n {} get daemonset {} -o yaml", daemon_set.namespace, daemon_set.name))
+    .later("to add a toleration or widen its selector", &format!("kubectl -n {} edit daemonset {}", daemon_set.namespace, daemon_set.name))
     .command(format!("kubectl get node {node} -o jsonpath='{{.spec.taints}}{{\"\\n\"}}{{.metadata.labels}}{{\"\\n\"}}'"));
     let summary = say!("node {} carries Ceph daemons ({}) and has no Multus pod", node, names.join(", "));
     Finding::new(severity, daemon_set.clone(), summary, remedy)

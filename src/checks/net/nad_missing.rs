@@ -73,7 +73,15 @@ fn selector(cluster: &CephCluster, role: &str, text: &str, attachments: &[Networ
     };
     let exists = attachments.iter().any(|nad| nad.full_name() == selection.full_name());
     let who = say!("the cluster's {} network", role);
-    (!exists).then(|| missing(Severity::Critical, &selection, who, attachments).evidence([field]))
+    let mut finding = (!exists).then(|| missing(Severity::Critical, &selection, who, attachments).evidence([field]))?;
+    // A selector that says more than a name would lose the rest.
+    if let Some(near) = nearest(&selection, attachments).filter(|_| !text.contains(['{', '@', ','])) {
+        let patch = serde_json::json!({"spec": {"network": {"selectors": {role: near}}}}).to_string();
+        let (ns, name, patch) = (&object.namespace, &object.name, crate::shell::quoted(&patch));
+        let command = format!("# if {near} is meant: kubectl -n {ns} patch cephcluster {name} --type merge -p {patch}");
+        finding.remedy.commands.insert(0, command);
+    }
+    Some(finding)
 }
 
 fn unreadable(cluster: &CephCluster, role: &str, error: Text) -> Finding {
@@ -96,6 +104,10 @@ fn missing(severity: Severity, selection: &Selection, who: Text, attachments: &[
         None => say!("{} asks for the NAD {}, which does not exist", who, full),
     };
     let object = ObjectRef::new(kinds::NETWORK_ATTACHMENT, &selection.ns, &selection.name);
+    let remedy = remedy.later(
+        "from its manifest or a backup",
+        &format!("kubectl -n {} apply -f <file>", crate::shell::quoted(&selection.ns)),
+    );
     Finding::new(severity, object, summary, remedy.command("kubectl get net-attach-def -A")).at([Place::Network(full)])
 }
 

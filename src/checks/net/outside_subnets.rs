@@ -60,7 +60,9 @@ fn finding(node: &str, pods: &[(&PodRow, IpAddr)]) -> Finding {
         node
     ))
     .command(format!("ls /etc/cni/net.d  # on {node}"))
-    .command(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}"));
+;
+    let restart = format!("kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}");
+    let remedy = super::recreate::readdressed(remedy, node, Some(&restart), pods.iter().map(|(row, _)| *row));
     let seen = pods
         .iter()
         .take(4)

@@ -169,8 +169,8 @@ fn out_of_range(node: &Node, pods: &[Addressed<'_>], nodes: &[Node]) -> Finding 
         "leave only the configuration of the cluster's CNI plugin in /etc/cni/net.d on {}: the first file by name counts, and here that is another one, mostly the default of the container runtime (10-containerd-net.conflist, 100-crio-bridge.conflist). Then delete the pods on that node that are on the pod network; they come back with right addresses",
         name
     ))
-    .command(format!("ls /etc/cni/net.d  # on {name}"))
-    .command(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={name}"));
+    .command(format!("ls /etc/cni/net.d  # on {name}"));
+    let remedy = super::recreate::readdressed(remedy, name, None, pods.iter().map(|(row, _)| *row));
     let owner = |address: &IpAddr| nodes.iter().find(|other| ranges(other).iter().any(|range| range.contains(address)));
     let evidence = pods.iter().take(4).map(|(row, address)| {
         let whose =

@@ -2,12 +2,30 @@
 
 use std::collections::BTreeMap;
 
+use crate::check::Remedy;
 use crate::checks::ceph::ceph_command;
 use crate::facts::Cluster;
 use crate::facts::tables::PodRow;
 
 /// So many nodes are named with their OSDs; the others go the same way.
 const NODES_BY_HAND: usize = 12;
+
+/// With the steps that give pods right addresses on a node where another CNI configuration came first. `restart` is for a
+/// program that has read that one.
+pub(super) fn readdressed<'r>(
+    remedy: Remedy,
+    node: &str,
+    restart: Option<&str>,
+    rows: impl Iterator<Item = &'r PodRow>,
+) -> Remedy {
+    let remedy =
+        remedy.later("for each file of another tool", &format!("mv /etc/cni/net.d/<file> /root/  # on {node}"));
+    let remedy = restart.into_iter().fold(remedy, |remedy, restart| remedy.later("then", restart));
+    let remedy = rows
+        .take(4)
+        .fold(remedy, |remedy, row| remedy.later("then", &format!("kubectl -n {} delete pod {}", row.ns, row.name)));
+    remedy.command(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}"))
+}
 
 /// The commands by which a person recreates the pods of these rows, in the same order. In a cluster that is still
 /// being made there is no quorum to keep, and the operator, which waits for the monitors, comes after them.

@@ -94,6 +94,10 @@ fn finding(attachment: &NetworkAttachment, provider: &str, free: &[&Subnet]) -> 
                 provider
             ),
             Remedy::proved(say!("Make a Subnet for this network, with {} as its spec.provider", provider))
+                .later(
+                    "with the range of this network",
+                    &super::new_subnet(&attachment.metadata.name, serde_json::json!({"provider": provider})),
+                )
                 .command("kubectl get subnets.kubeovn.io -o wide"),
             None,
         ),

@@ -77,16 +77,29 @@ fn finding(ns: &str, faults: &[(Text, Text)], pods: &[Pod]) -> Finding {
     let down: Vec<&Pod> = pods.iter().filter(|pod| !pod.is_ready()).collect();
     let remedy = Remedy::guided(say!(
         "bring the ovn-central pods back one by one and see the state of the database; do not restart ovs-ovn on any node before a leader is there"
-    ))
-    .command(format!(
-        "kubectl -n {ns} get pods -l app=ovn-central -o wide -L ovn-nb-leader,ovn-sb-leader,ovn-northd-leader"
     ));
     let remedy = match pods.first() {
-        Some(pod) => remedy.command(format!(
-            "kubectl -n {ns} exec {} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound",
-            pod.metadata.name
-        )),
-        None => remedy.command(format!("kubectl -n {ns} describe deployment ovn-central")),
+        Some(pod) => {
+            let (when, name) = match down.first() {
+                Some(pod) => ("if its log names no fault, and the next only when it is Ready", pod.metadata.name.as_str()),
+                None => ("for a pod whose labels stay different from its role in cluster/status", "<pod>"),
+            };
+            remedy
+                .later(when, &format!("kubectl -n {ns} delete pod {name}"))
+                .later("only if no quorum forms again, with /etc/origin/ovn of every member saved", "kubectl ko nb restore")
+                .command(format!(
+                    "kubectl -n {ns} exec {} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound",
+                    pod.metadata.name
+                ))
+        }
+        None => remedy
+            .later(
+                "if it was scaled down",
+                &format!(
+                    "kubectl -n {ns} scale deployment ovn-central --replicas=$(kubectl get nodes -l kube-ovn/role=master -o name | grep -c .)"
+                ),
+            )
+            .command(format!("kubectl -n {ns} describe deployment ovn-central")),
     };
     let places = down.iter().map(|pod| &pod.spec.node_name).filter(|node| !node.is_empty()).map(Place::node);
     Finding::critical(object.clone(), say!("ovn-central has {}", what), remedy)

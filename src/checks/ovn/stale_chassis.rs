@@ -91,11 +91,11 @@ fn finding(ns: &str, pod: &str, node: &str, lines: &[&LogLine], annotated: Optio
         "OVN's southbound database has a wrong or a second chassis for {}: the node's tunnels to other nodes come and go",
         node
     );
-    let on_node = format!("-o wide --field-selector spec.nodeName={node}");
+    let on_node = format!("--field-selector spec.nodeName={node}");
     let remedy = Remedy::guided(say!("compare the chassis of {} with its system-id and its annotation. If ovn-central is healthy, delete that node's ovs-ovn pod and, when the new one is Ready, its kube-ovn-cni pod; one node at a time", node))
         .command(format!("kubectl -n {ns} exec deploy/ovn-central -- ovn-sbctl --no-leader-only --columns=name,hostname list chassis"))
-        .command(format!("kubectl -n {ns} get pods -l app=ovs {on_node}"))
-        .command(format!("kubectl -n {ns} get pods -l app=kube-ovn-cni {on_node}"));
+        .later("if ovn-central is healthy", &format!("kubectl -n {ns} delete pod -l app=ovs {on_node}"))
+        .later("when the new one is Ready", &format!("kubectl -n {ns} delete pod -l app=kube-ovn-cni {on_node}"));
     let annotation =
         annotated.map(|id| Evidence::field(&object, "metadata.annotations[ovn.kubernetes.io/chassis]", id));
     let quoted = [lines.first(), lines.last()].into_iter().flatten();

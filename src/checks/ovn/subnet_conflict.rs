@@ -163,9 +163,25 @@ fn as_refused(subnet: &Subnet) -> Option<Finding> {
 fn finding(subnet: &Subnet, summary: crate::check::Text) -> Finding {
     let name = &subnet.metadata.name;
     let object = ObjectRef::of::<Subnet>(&subnet.metadata);
-    let remedy = Remedy::proved(say!("make a Subnet with a range that nothing else uses, move the namespaces of {} to it, make their pods again one by one, and delete {} last", name, name))
-        .command("kubectl get subnets.kubeovn.io")
-        .command(format!("kubectl get ips.kubeovn.io -l ovn.kubernetes.io/subnet={name}"));
+    let remedy = Remedy::proved(say!(
+        "make a Subnet with a range that nothing else uses, move the namespaces of {} to it, make their pods again one by one, and delete {} last",
+        name,
+        name
+    ));
+    let spec = &subnet.spec;
+    // The ranges of Kube-OVN's own Subnets stand in the flags of its controller, too.
+    let remedy = if spec.default || name == "join" || !spec.vlan.is_empty() {
+        remedy
+    } else {
+        let other = serde_json::json!({"provider": spec.provider, "vpc": spec.vpc, "namespaces": spec.namespaces});
+        let unbind =
+            format!(r#"kubectl patch subnets.kubeovn.io {name} --type merge -p '{{"spec":{{"namespaces":null}}}}'"#);
+        remedy
+            .later("with a free range", &super::new_subnet(&format!("{name}-2"), other))
+            .later("then", &unbind)
+            .later("when no pod has an address of it", &format!("kubectl delete subnets.kubeovn.io {name}"))
+    };
+    let remedy = remedy.command(format!("kubectl get ips.kubeovn.io -l ovn.kubernetes.io/subnet={name}"));
     let refusal = refusal(subnet);
     // Only one that is refused keeps its pods without an address.
     let place = refusal.map(|_| network(&subnet.spec.provider));

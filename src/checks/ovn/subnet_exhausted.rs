@@ -110,8 +110,16 @@ fn finding(cluster: &Cluster, subnet: &Subnet, waiting: &[&Waits<'_>], networks:
         }
     };
     let remedy = Remedy::proved(say!("delete the IP objects of {} whose pods do not exist any more; if there are none, give the namespace another Subnet", name))
-        .command(format!("kubectl get subnets.kubeovn.io {name} -o yaml"))
+        .later("for each IP whose pod or virtual machine is gone", "kubectl delete ips.kubeovn.io <name>")
         .command(format!("kubectl get ips.kubeovn.io -l ovn.kubernetes.io/subnet={name}"));
+    // The range of an underlay network is not free to choose.
+    let remedy = if spec.vlan.is_empty() {
+        let ns = waiting.first().map_or("<namespace>", |it| it.pod.metadata.namespace.as_str());
+        let other = serde_json::json!({"provider": spec.provider, "vpc": spec.vpc, "namespaces": [ns]});
+        remedy.later("if all are in use", &super::new_subnet(&format!("{name}-2"), other))
+    } else {
+        remedy
+    };
     let object = ObjectRef::of::<Subnet>(&subnet.metadata);
     let count = |family: &str, using: &serde_json::Value, available: &serde_json::Value| {
         Evidence::field(&object, "status", format!("{family}usingIPs {using}, {family}availableIPs {available}"))
