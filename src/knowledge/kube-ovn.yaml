@@ -21,7 +21,7 @@ messages:
   restart_cures: true
   means: kube-ovn-cni of this node has stopped and left its socket behind
   cure: 'Find out why the kube-ovn-cni pod of this node restarts (last log lines of its previous run) and cure that. Waiting pods follow by themselves.'
-  run: ['kubectl get pods -A -o wide -l app=kube-ovn-cni', 'kubectl -n kube-system logs -l app=kube-ovn-cni --previous --tail=20']
+  run: ['# if that pod runs and the socket stays dead: kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', 'kubectl get pods -A -o wide -l app=kube-ovn-cni', 'kubectl -n kube-system logs -l app=kube-ovn-cni --previous --tail=20']
   seen: 'plugin type="kube-ovn" failed (add): RPC failed; Post "http://dummy/api/v1/add": dial unix /run/openvswitch/kube-ovn-daemon.sock: connect: connection refused'
   source: https://github.com/kubeovn/kube-ovn/blob/master/cmd/cni/cni.go
 - says: 'no address allocated to pod {pod} provider {provider}, please see'
@@ -321,7 +321,7 @@ messages:
 - says: 'failed to add nic {nic} to external bridge'
   means: 'interface {nic} of this node cannot be put into the bridge of the provider network'
   cure: Name an interface that exists on this node in customInterfaces of the ProviderNetwork; {nic} must be no member of a bond or bridge. Or list the node under excludeNodes. Never take an interface that carries the Ceph network without a second way into the node.
-  run: ['kubectl get provider-networks.kubeovn.io -o yaml']
+  run: ['# if {nic} is a port of a bridge or bond by mistake, and carries no traffic: ip link set {nic} nomaster  # on {node}', '# to name another interface or exclude the node: kubectl edit provider-networks.kubeovn.io <name>', 'ip -br link  # on {node}', 'kubectl get provider-networks.kubeovn.io -o yaml']
   seen: 'failed to add nic eth1 to external bridge br-provider1: failed to get nic by name eth1: Link not found'
   source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/init.go
 - says: 'vlan {vlan} not yet ready (provider network {pn} not found)'
@@ -463,7 +463,7 @@ messages:
 - says: 'stuck in joining state'
   means: this member of ovn-central never got into the database cluster, since the members it asks are gone or do not know it
   cure: 'Check that the other ovn-central pods are Ready and that ports 6643 and 6644 are open between the control-plane nodes. Remove members that no longer exist with cluster/kick on the leader, then delete this pod.'
-  run: ['kubectl get pods -A -o wide -l app=ovn-central']
+  run: ['# for a member that no longer exists: kubectl ko nb kick <server id>; kubectl ko sb kick <server id>', '# then, while the others have a leader: kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', 'kubectl get pods -A -o wide -l app=ovn-central']
   seen: 'sb health check failed: stuck in joining state'
   source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/ovn-healthcheck.sh
 - says: '{file}.db: write failed (No space left on device)'
@@ -494,7 +494,7 @@ messages:
 - says: 'attempts to truncate log from {from} to {to} entries, but commit index is already'
   means: the database file of this ovn-central is damaged, as after a power failure of the control plane
   cure: 'Wait for the start script: it saves the file and joins the other members again. If all members are damaged, save /etc/origin/ovn of all control-plane nodes and run kubectl ko nb restore.'
-  run: ['kubectl get pods -A -o wide -l app=ovn-central']
+  run: ['# only if all members are damaged, with /etc/origin/ovn of each saved: kubectl ko nb restore', 'kubectl get pods -A -o wide -l app=ovn-central']
   seen: 'ovsdb-tool: /etc/ovn/ovnnb_db.db: record 175 attempts to truncate log from 1873 to 1839 entries, but commit index is already 1872'
   source: https://github.com/kubeovn/kube-ovn/issues/3919
 - says: 'cannot lock file because it is already locked by'
@@ -520,14 +520,14 @@ messages:
 - says: 'secret "kube-ovn-tls" not found'
   means: SSL is switched on for Kube-OVN, but the secret with its certificates does not exist
   cure: 'Install or upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true: it makes the secret. With plain manifests run generate-ssl.sh of the release first. All pods of Kube-OVN must have the same value of ENABLE_SSL.'
-  run: ['kubectl -n kube-system get secret kube-ovn-tls']
+  run: ['# with the files that generate-ssl.sh makes: kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem']
   seen: 'MountVolume.SetUp failed for volume "kube-ovn-tls" : secret "kube-ovn-tls" not found'
   source: https://github.com/harvester/harvester/issues/9997
 - says: 'failed to load client certificates from {path}'
   in: [ovn, ovs, kube-ovn]
   means: 'SSL is switched on for Kube-OVN, and its certificates are missing: the Secret kube-ovn-tls does not exist or is empty'
   cure: 'Create the Secret kube-ovn-tls in kube-system: upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh of the release. Or set ENABLE_SSL to false for all parts of Kube-OVN. Then restart the pods of ovn-central.'
-  run: ['kubectl -n kube-system get secret kube-ovn-tls']
+  run: ['# with the files that generate-ssl.sh makes: kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', '# then: kubectl -n kube-system rollout restart deployment ovn-central', 'kubectl -n kube-system get secret kube-ovn-tls']
   seen: 'stream_ssl|ERR|failed to load client certificates from /var/run/tls/cacert: error:80000002:system library::No such file or directory'
   source: https://github.com/harvester/harvester/issues/9997
 - says: 'alert certificate expired'
@@ -3484,7 +3484,7 @@ objects:
   made_by: the chart when SSL is switched on, or generate-ssl.sh of the release
   needed_by: ovn-central, ovs-ovn, kube-ovn-controller, kube-ovn-monitor and kube-ovn-pinger when ENABLE_SSL is true
   cure: 'Upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh; the waiting pods then start by themselves.'
-  run: ['kubectl -n kube-system get secret kube-ovn-tls']
+  run: ['# with the files that generate-ssl.sh makes: kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem']
   source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-tls-secret.yaml
 - object: Service ovn-nb
   made_by: the chart or install.sh of Kube-OVN

@@ -180,15 +180,17 @@ messages:
   seen: 'Failed to pull image "docker.io/rook/ceph:v1.18.2": toomanyrequests: You have reached your pull rate limit.'
   source: https://github.com/rook/rook/issues/7213
 - says: 'manifest unknown'
+  weak: true
   means: the image has no such tag in the registry
   cure: 'Correct the tag at the source: spec.cephVersion.image of the CephCluster, the operator''s chart, or the CSI images. Ceph tags look like v19.2.3, Rook tags like v1.18.2.'
-  run: ['kubectl -n {ns} get cephcluster -o jsonpath=''{.items[*].spec.cephVersion.image}''']
+  run: ['# if it is the image of Ceph: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', '# if it is the image of Rook: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=<image>']
   seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.33": reading manifest v19.2.33 in quay.io/ceph/ceph: manifest unknown'
   source: https://github.com/docker/distribution/blob/main/registry/api/errcode/register.go
 - says: 'failed to resolve reference "{image}": {...}not found'
+  weak: true
   means: 'image {image} does not exist in the registry, or a mirror does not have it'
   cure: 'Correct name and tag at the source: spec.cephVersion.image of the CephCluster, the operator''s chart, or the CSI images. With a mirror copy the image there first.'
-  run: ['kubectl -n {ns} get cephcluster -o jsonpath=''{.items[*].spec.cephVersion.image}''']
+  run: ['# if it is the image of Ceph: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', '# if it is the image of Rook: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=<image>']
   seen: 'failed to pull and unpack image "quay.io/ceph/ceph:v19.2.33": failed to resolve reference "quay.io/ceph/ceph:v19.2.33": quay.io/ceph/ceph:v19.2.33: not found'
   source: https://github.com/containerd/containerd/blob/main/client/pull.go
 - says: 'pull access denied'
@@ -475,7 +477,7 @@ messages:
 - says: 'timed out waiting for external-attacher of {driver} CSI driver'
   means: 'no csi-attacher of {driver} did the work: none runs, none holds the lease, or it hangs'
   cure: 'Restart the controller Deployment of {driver} (csi-*plugin-provisioner or *-ctrlplugin). If the log of csi-attacher says "forbidden" about leases, apply common.yaml of your release of Rook, which restores the Role. Attaching is tried again by itself.'
-  run: ['kubectl -n {operator_ns} get pods', 'kubectl -n {operator_ns} get lease']
+  run: ['# with the ceph-csi-operator: kubectl -n {operator_ns} rollout restart deployment {driver}-ctrlplugin', '# without it, for RBD: kubectl -n {operator_ns} rollout restart deployment csi-rbdplugin-provisioner', '# without it, for CephFS: kubectl -n {operator_ns} rollout restart deployment csi-cephfsplugin-provisioner', 'kubectl -n {operator_ns} get lease']
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : timed out waiting for external-attacher of rook-ceph.rbd.csi.ceph.com CSI driver to attach volume 0001-0009-rook-ceph-1'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/csi_attacher.go
 - says: 'volume attachment is being deleted'
@@ -577,7 +579,7 @@ messages:
 - says: 'failed calling webhook "{webhook}"'
   means: 'the API server cannot reach webhook {webhook}, so it refuses to create or change objects'
   cure: Start the pods behind the webhook and look whether the API server reaches its service. If its software was removed, delete the leftover ValidatingWebhookConfiguration or MutatingWebhookConfiguration that names it.
-  run: ['kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations']
+  run: ['kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml', '# if that software is gone for good: kubectl delete -f webhook.yaml']
   seen: 'Internal error occurred: failed calling webhook "validate.example.com": failed to call webhook: Post "https://webhook.example.svc:443/validate": dial tcp 10.96.4.5:443: connect: connection refused'
   source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apiserver/pkg/util/webhook/error.go
 - says: 'admission webhook "{webhook}" denied the request'
@@ -595,7 +597,7 @@ messages:
 - says: 'exceeded quota: {quota}, requested:'
   means: 'ResourceQuota {quota} of the namespace is used up'
   cure: 'Raise the numbers in ResourceQuota {quota}, or delete it for the namespace of the storage: a full quota holds back monitors and OSDs in the middle of a repair.'
-  run: ['kubectl get resourcequota -A']
+  run: ['kubectl -n {object_ns} edit resourcequota {quota}']
   seen: 'pods "rook-ceph-osd-0" is forbidden: exceeded quota: compute, requested: limits.memory=4Gi, used: limits.memory=30Gi, limited: limits.memory=32Gi'
   source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go
 - says: 'failed quota: {quota}: must specify'
@@ -702,7 +704,7 @@ messages:
 - says: 'lookup {host} on {server}: no such host'
   means: 'the name {host} is unknown to name server {server}'
   cure: 'Correct the name if it is mistyped. For names that end in .svc look whether the service exists and CoreDNS runs; pods on the host network need dnsPolicy: ClusterFirstWithHostNet.'
-  run: ['kubectl -n kube-system get pods -l k8s-app=kube-dns']
+  run: ['# if the node asks a wrong name server, with systemd-resolved and until the next boot: resolvectl dns <interface> <server>  # on {node}', 'getent hosts {host}  # on {node}', 'kubectl -n kube-system get pods -l k8s-app=kube-dns']
   seen: 'dial tcp: lookup rook-ceph-mgr.rook-ceph.svc on 192.0.2.53:53: no such host'
   source: https://github.com/golang/go/blob/master/src/net/net.go
 - says: ':53: i/o timeout'
@@ -728,7 +730,7 @@ messages:
   weak: true
   means: this pod gets no answer on port 443; the first address of the service range is the Kubernetes API
   cure: If a NetworkPolicy selects the pod, allow its egress to the API server and DNS, or delete the policy. If all pods of one node fail, repair kube-proxy or the network plugin there. For an outside address open firewall and proxy.
-  run: ['kubectl get networkpolicies -A', 'kubectl -n kube-system get pods -o wide']
+  run: ['# if a NetworkPolicy selects the pod: kubectl -n {object_ns} edit networkpolicy <policy>', '# if all pods of this node fail, and it has kube-proxy: kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName={node}', 'kubectl get networkpolicies -A']
   seen: 'Get "https://10.96.0.1:443/api/v1/nodes": dial tcp 10.96.0.1:443: i/o timeout'
   source: https://github.com/kelseyhightower/kubernetes-the-hard-way/issues/698
 - says: 'etcdserver: request timed out'
@@ -769,7 +771,7 @@ messages:
   lasts: true
   means: 'no pod behind the service {service} runs, and the webhook {webhook} must answer before objects are made or changed'
   cure: 'Bring the pods of that service back. If they cannot start because of this same webhook, or the program was removed, delete its webhook configuration; the program makes it again when it starts.'
-  run: ['kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations', 'kubectl get svc -A']
+  run: ['kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml', '# if that software is gone for good: kubectl delete -f webhook.yaml']
   seen: 'Internal error occurred: failed calling webhook "validate.kyverno.svc-fail": failed to call webhook: Post "https://kyverno-svc.kyverno.svc:443/validate/fail?timeout=10s": no endpoints available for service "kyverno-svc"'
   source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apiserver/pkg/util/proxy/proxy.go
 - says: 'failed calling webhook "{webhook}"{...}context deadline exceeded'
@@ -1300,7 +1302,7 @@ messages:
   lasts: true
   means: 'the webhook {webhook} is left over: its software was removed, and with it the service {service}'
   cure: 'Delete the ValidatingWebhookConfiguration or MutatingWebhookConfiguration that names this webhook, if nobody needs the software any more. Otherwise install it again.'
-  run: ['kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations']
+  run: ['kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml', '# if that software is gone for good: kubectl delete -f webhook.yaml']
   seen: 'Internal error occurred: failed calling webhook "validate.example.com": failed to call webhook: Post "https://webhook.example.svc:443/validate?timeout=10s": service "webhook" not found'
   source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apiserver/pkg/util/webhook/error.go
 - says: 'failed calling webhook "{webhook}"{...}i/o timeout'
@@ -2996,7 +2998,7 @@ messages:
   lasts: true
   means: 'the name server of this node or pod does not know {host}'
   cure: 'For an image pull ask on the node ("getent hosts {host}") and correct its name server; for a pod look at CoreDNS. If {host} is mistyped, correct it where it is set. Without internet, set up a mirror of the registry.'
-  run: ['kubectl -n kube-system get pods -l k8s-app=kube-dns']
+  run: ['# if the node asks a wrong name server, with systemd-resolved and until the next boot: resolvectl dns <interface> <server>  # on {node}', 'getent hosts {host}  # on {node}', 'kubectl -n kube-system get pods -l k8s-app=kube-dns']
   seen: 'failed to do request: Head "https://registry.k8s.io/v2/sig-storage/csi-attacher/manifests/v4.8.0": dial tcp: lookup registry.k8s.io: no such host'
   source: https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/
 - says: 'failed to pull and unpack image "{image}": {...}context canceled'
@@ -3814,7 +3816,7 @@ messages:
   lasts: true
   means: 'the program behind webhook {webhook} runs, but no longer knows the address at which it is called, as after its upgrade'
   cure: 'The webhook configuration is left over from another release. Upgrade that software completely, or delete the ValidatingWebhookConfiguration or MutatingWebhookConfiguration that it no longer makes itself.'
-  run: ['kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations']
+  run: ['kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml', '# if that software is gone for good: kubectl delete -f webhook.yaml']
   seen: 'Internal error occurred: failed calling webhook "validate.example.com": failed to call webhook: the server could not find the requested resource'
   source: https://github.com/kubernetes/apiserver/blob/master/pkg/admission/plugin/webhook/validating/dispatcher.go
 - says: 'User "system:anonymous" cannot'
@@ -4554,7 +4556,7 @@ messages:
   lasts: true
   means: 'AWS lets a volume be changed only once in six hours'
   cure: 'Wait until six hours have passed since the last change of this volume: the resizer tries again by itself. If it is the volume of an OSD, restart the OSDs then, one by one, so that they take the new size.'
-  run: ['kubectl -n {object_ns} describe pvc {object}']
+  run: ['# when the volume of an OSD has grown, while all PGs are active+clean: kubectl -n {object_ns} delete pod -l app=rook-ceph-osd,ceph.rook.io/pvc={object}', 'kubectl -n {object_ns} describe pvc {object}']
   seen: 'api error VolumeModificationRateExceeded: You''ve reached the maximum modification rate per volume limit. Wait at least 6 hours between modifications per EBS volume.'
   source: https://github.com/openshift/runbooks/pull/247
 - says: 'in OPTIMIZING state, cannot currently modify'
@@ -4585,6 +4587,20 @@ messages:
   run: ['kubectl -n {object_ns} get {object_kind} {object} -o yaml']
   seen: 'Service "a-store-with-a-name" is invalid: metadata.name: Invalid value: "rook-ceph-rgw-a-store-with-a-name": must be no more than 63 bytes'
   source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apimachinery/pkg/api/validate/content/errors.go
+- says: '{kind}.{group}.{domain} "{name}" is invalid: {...}Required value'
+  unless: '.k8s.io "'
+  means: 'the API server refuses the {kind} that a program writes: its definition (CRD) in {group}.{domain} wants a field that the program leaves out, so the two are probably of different releases'
+  cure: Apply the CRDs of the release of that program which runs; Helm does not upgrade those in the folder crds of a chart. Never delete a CRD, as all its objects go with it. If you wrote the object yourself, correct the field.
+  run: ['# with the CRDs of the release that runs: kubectl apply --server-side --force-conflicts -f <file>', 'kubectl explain {kind} --recursive']
+  seen: 'error at storage engine: OverlappingRangeIPReservation.whereabouts.cni.cncf.io "192.168.20.12" is invalid: spec.containerid: Required value'
+  source: https://helm.sh/docs/chart_best_practices/custom_resource_definitions/
+- says: '{kind}.{group}.{domain} "{name}" is invalid: status.{...}Unsupported value'
+  unless: '.k8s.io "'
+  means: 'the API server refuses the status that a program writes into a {kind}: its definition (CRD) in {group}.{domain} does not know the value, so the two are probably of different releases'
+  cure: Apply the CRDs of the release of that program which runs; Helm does not upgrade those in the folder crds of a chart. Never delete a CRD, as all its objects go with it. If you wrote the object yourself, correct the field.
+  run: ['# with the CRDs of the release that runs: kubectl apply --server-side --force-conflicts -f <file>', 'kubectl explain {kind} --recursive']
+  seen: 'Backup.velero.io "daily" is invalid: status.phase: Unsupported value: "Finalizing": supported values: "New", "InProgress", "Completed"'
+  source: https://helm.sh/docs/chart_best_practices/custom_resource_definitions/
 failures:
 - step: pod-creation
   says: ['violates PodSecurity']
@@ -4753,8 +4769,9 @@ failures:
   source: https://github.com/containerd/containerd/blob/main/core/images/image.go
 - step: image-pull
   says: ['manifest unknown', ': not found', 'name unknown']
+  name: image
   means: there is no such tag or repository
-  cure: 'correct the image where it is set (spec.cephVersion.image of the CephCluster, or the operator''s ConfigMap)'
+  cure: 'correct the image where it is set (for Ceph spec.cephVersion.image of the CephCluster), and in the values of the chart if Helm installed it; tags of Ceph look like v19.2.3, those of Rook like v1.18.2. With a mirror, copy the image there first'
   seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.33": reading manifest v19.2.33 in quay.io/ceph/ceph: manifest unknown'
   source: https://github.com/docker/distribution/blob/main/registry/api/errcode/register.go
 - step: image-pull
@@ -4777,6 +4794,7 @@ failures:
   source: https://github.com/rook/rook/issues/7213
 - step: image-pull
   says: ['couldn''t parse image', 'invalid reference format']
+  name: image
   means: its name is not valid
   cure: correct the image where it is set
   seen: 'Failed to apply default image tag "quay.io/ceph/Ceph:v19.2.3": couldn''t parse image name "quay.io/ceph/Ceph:v19.2.3": invalid reference format: repository name (ceph/Ceph) must be lowercase'
@@ -4785,6 +4803,7 @@ failures:
   says: ['no space left']
   means: 'the node''s disk is full'
   cure: free disk space on the node
+  run: ['# if images can be pulled again: crictl rmi --prune  # on {node}']
   seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.3": copying system image from manifest list: writing blob: storing blob to file "/var/tmp/storage1234/1": write /var/tmp/storage1234/1: no space left on device'
   source: https://github.com/cri-o/cri-o/blob/main/vendor/go.podman.io/image/v5/storage/storage_dest.go
 objects:
@@ -4792,7 +4811,7 @@ objects:
   made_by: the administrator, or the chart that made the pool
   needed_by: whoever makes, grows or deletes a volume or a bucket of this class
   cure: Create the StorageClass again, with the parameters that it had. If only a claim that is being deleted still needs it, delete the class again when the claim is gone.
-  run: ['kubectl get storageclass -o yaml']
+  run: ['# from its manifest or a backup: kubectl apply -f <file>', 'kubectl get storageclass -o yaml']
   source: https://github.com/rook/rook/issues/12516
 # Things that pods need
 - object: ConfigMap kube-root-ca.crt

@@ -6,7 +6,7 @@ messages:
   restart_cures: true
   means: the Multus daemon on this node does not answer on its socket, so no pod there gets a network
   cure: Delete the kube-multus-ds pod of this node, so that it makes a new socket. If it restarts with OOMKilled, raise its memory limit to 256Mi or more in DaemonSet kube-multus-ds. Waiting pods follow by themselves.
-  run: ['kubectl get pods -A -o wide -l app=multus --field-selector spec.nodeName={node}']
+  run: ['# unless that pod has only just started: kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', 'kubectl get pods -A -o wide -l app=multus --field-selector spec.nodeName={node}']
   seen: 'plugin type="multus-shim" name="multus-cni-network" failed (add): CmdAdd (shim): failed to send CNI request: Post "http://dummy/cni": dial unix /run/multus/multus.sock: connect: connection refused'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1165
 - says: 'multus.sock: connect: no such file or directory'
@@ -48,7 +48,7 @@ messages:
 - says: 'cannot find valid master CNI config in'
   means: no configuration of a default network lies in /etc/cni/net.d of this node, so thin Multus cannot write its own
   cure: 'Bring the pod of the default network on this node to Running; it writes the file. If it runs, point --multus-autoconfig-dir and the host path of volume cni in DaemonSet kube-multus-ds to the folder it writes to, then restart the Multus pods.'
-  run: ['kubectl -n kube-system get daemonset kube-multus-ds -o yaml']
+  run: ['# if the pod of the default network runs and writes to another folder: kubectl -n kube-system edit daemonset kube-multus-ds', 'ls -l /etc/cni/net.d  # on {node}']
   seen: 'failed to create multus config: cannot find valid master CNI config in "/host/etc/cni/net.d"'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/thin_entrypoint/main.go
 - says: 'Multus cni version is "{wanted}" while master plugin cni version is'
@@ -60,7 +60,7 @@ messages:
 - says: 'still waiting for readinessindicatorfile @'
   means: the default network of this node has not written its file yet, and Multus waits for it before it serves pods
   cure: 'Cure the pod of the default network on this node first (kube-ovn-cni, calico-node, cilium, kube-flannel); Multus then goes on by itself. If that pod is Running, the path is wrong: set readinessindicatorfile (thick) or --readiness-indicator-file (thin) to a file that the default network really writes.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
+  run: ['# if the pod of the default network runs, with thick Multus: kubectl -n kube-system edit configmap multus-daemon-config', '# then: kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', 'kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
   seen: 'have you checked that your default network is ready? still waiting for readinessindicatorfile @ /host/run/multus/cni/net.d/10-ovn-kubernetes.conf. pollimmediate error: timed out waiting for the condition'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/multus-daemon/main.go
 - says: 'readiness indicator file is gone. restart multus-daemon'
@@ -253,7 +253,7 @@ messages:
 - says: 'cannot find a network-attachment-definition ({nad}) in namespace ({nad_ns})'
   means: 'NetworkAttachmentDefinition {nad} does not exist in namespace {nad_ns}'
   cure: 'Create it there, or name the right namespace: in the CephCluster under spec.network.selectors (public and cluster) as namespace/name, in a plain pod in annotation k8s.v1.cni.cncf.io/networks. Pods that wait are retried by themselves.'
-  run: ['kubectl get network-attachment-definitions -A', 'kubectl -n {ns} get cephcluster {cluster} -o yaml']
+  run: ['# from its manifest or a backup: kubectl -n {nad_ns} apply -f <file>', '# if a selector of the cluster is wrong: kubectl -n {ns} edit cephcluster {cluster}', 'kubectl get network-attachment-definitions -A']
   seen: 'cannot find a network-attachment-definition (public-net) in namespace (rook-ceph): network-attachment-definitions.k8s.cni.cncf.io "public-net" not found'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/k8sclient.go
 - says: 'namespace isolation enabled, annotation violates permission, pod is in namespace {pod_ns}'
@@ -344,13 +344,13 @@ messages:
 - says: 'failed to find plugin "{plugin}" in path'
   means: the CNI plugin {plugin} is not installed in the plugin folder of this node
   cure: 'Install the reference plugins (containernetworking/plugins) in /opt/cni/bin of every node, best by a DaemonSet so that new nodes have them; whereabouts, sriov, ovs and the default network bring theirs by their own DaemonSets. On k3s and Talos make sure that Multus mounts the folder which the runtime really uses.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
+  run: ['# for a reference plugin, in the release of the other nodes: curl -fsSL https://github.com/containernetworking/plugins/releases/download/<release>/cni-plugins-linux-<arch>-<release>.tgz | tar -xz -C /opt/cni/bin ./{plugin}  # on {node}', '# for one that a DaemonSet brings: kubectl -n <namespace> delete pod <its pod on {node}>', 'kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
   seen: 'error adding container to network "public-net": failed to find plugin "macvlan" in path [/opt/cni/bin /opt/cni/bin]'
   source: https://github.com/containernetworking/cni/blob/main/pkg/invoke/find.go
 - says: 'failed to lookup master "{master}": Link not found'
   means: 'the node has no network interface {master}, which the NetworkAttachmentDefinition names as master'
   cure: 'Give the storage interface the same name {master} on every node (netplan, udev or a bond), or set master in spec.config of the NetworkAttachmentDefinition to the name the nodes have. Keep the pods off nodes without that interface.'
-  run: ['kubectl get network-attachment-definitions -A -o yaml', 'kubectl get pods -A -o wide --field-selector status.phase=Pending']
+  run: ['# if the node has the card under another name, until its next boot: ip link property add dev <interface> altname {master}  # on {node}', '# if no node has that name, to correct master in spec.config: kubectl -n <namespace> edit network-attachment-definitions <name>', 'ip -br link  # on {node}', 'kubectl get network-attachment-definitions -A']
   seen: 'plugin type="ipvlan" failed (add): failed to lookup master "eth1": Link not found'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/424
 - says: 'plugin type="macvlan"{...}failed (add): Link not found'
@@ -362,7 +362,7 @@ messages:
 - says: 'failed to create macvlan: device or resource busy'
   means: the master interface is already used in another way, as port of a bridge or bond, or as master of ipvlan interfaces
   cure: 'Name the bridge or bond itself as master in the NetworkAttachmentDefinition instead of its member, and never use macvlan and ipvlan on the same master. The change holds for pods that are made afterwards.'
-  run: ['kubectl get network-attachment-definitions -A -o yaml']
+  run: ['# to name the bridge or bond as master in spec.config: kubectl -n <namespace> edit network-attachment-definitions <name>', 'ip -d link  # on {node}', 'kubectl get network-attachment-definitions -A -o yaml']
   seen: 'plugin type="macvlan" failed (add): failed to create macvlan: device or resource busy'
   source: https://github.com/containernetworking/plugins/blob/main/plugins/main/macvlan/macvlan.go
 - says: 'invalid MTU {mtu}, must be [0, master MTU({most})]'
@@ -386,7 +386,7 @@ messages:
 - says: 'failed to create ipvlan: device or resource busy'
   means: the master interface is already in use as port of a bridge or bond, or as master of macvlan interfaces
   cure: 'Name the bridge or bond itself as master in the NetworkAttachmentDefinition, and use either macvlan or ipvlan on one master, never both. The change holds for pods that are made afterwards.'
-  run: ['kubectl get network-attachment-definitions -A -o yaml']
+  run: ['# to name the bridge or bond as master in spec.config: kubectl -n <namespace> edit network-attachment-definitions <name>', 'ip -d link  # on {node}', 'kubectl get network-attachment-definitions -A -o yaml']
   seen: 'plugin type="ipvlan" failed (add): failed to create ipvlan: device or resource busy'
   source: https://github.com/containernetworking/plugins/blob/main/plugins/main/ipvlan/ipvlan.go
 - says: 'unknown macvlan mode'
@@ -492,7 +492,7 @@ messages:
 - says: 'no IP addresses available in range set'
   means: all addresses of the host-local range are marked as taken on this node, often by files that an unclean reboot left behind
   cure: 'On the node compare the files in /var/lib/cni/networks/NAME with the addresses of running pods, and delete only the files whose pod is gone. If all are in use, widen the range (Flannel and bridge: the pod CIDR of the node). For networks shared by nodes use whereabouts.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
+  run: ['# for each address that no pod of the node has: rm /var/lib/cni/networks/<network>/<address>  # on {node}', 'ls /var/lib/cni/networks/*  # on {node}', 'kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
   seen: 'failed to allocate for range 0: no IP addresses available in range set: 10.244.1.1-10.244.1.254'
   source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/allocator.go
 - says: '{ip} has been allocated to {id}, duplicate allocation is not allowed'
@@ -504,7 +504,7 @@ messages:
 - says: 'requested IP address {ip} is not available in range set'
   means: 'another pod on this node already has the fixed address {ip}'
   cure: 'Choose another address in annotation k8s.v1.cni.cncf.io/networks. If no running pod has it, delete the file /var/lib/cni/networks/NAME/{ip} on the node.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
+  run: ['# if no pod of the node has it: rm /var/lib/cni/networks/<network>/{ip}  # on {node}', 'kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
   seen: 'failed to allocate for range 0: requested IP address 192.168.20.9 is not available in range set 192.168.20.1-192.168.20.20'
   source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/allocator.go
 - says: 'Network has host bits set'
@@ -524,7 +524,7 @@ messages:
 - says: 'Could not allocate IP in range'
   means: the whereabouts range is full, or full of addresses of pods that no longer exist
   cure: Delete allocations of pods that no longer exist from spec.allocations of the IPPool, with their OverlappingRangeIPReservations, or widen the range in the NetworkAttachmentDefinition. Each OSD needs one address per network. The reconciler frees leaks only once a day by default (ConfigMap whereabouts-config).
-  run: ['kubectl get ippools.whereabouts.cni.cncf.io -A -o yaml', 'kubectl -n kube-system get configmap whereabouts-config -o yaml']
+  run: ['# to widen range or range_end in spec.config: kubectl -n <namespace> edit network-attachment-definitions <name>', '# for an allocation whose pod is gone: kubectl -n <namespace> patch ippools.whereabouts.cni.cncf.io <pool> --type json -p ''[{"op":"remove","path":"/spec/allocations/<key>"}]''', '# and its reservation: kubectl -n <namespace> delete overlappingrangeipreservations.whereabouts.cni.cncf.io <address>', 'kubectl get ippools.whereabouts.cni.cncf.io -A -o yaml']
   seen: 'error at storage engine: Could not allocate IP in range: ip: 192.168.20.10 / - 192.168.20.20 / range: 192.168.20.0/24 / excludeRanges: []'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/allocate/allocate.go
 - says: '/24 / excludeRanges: [{net}/24'
@@ -608,7 +608,7 @@ messages:
 - says: 'no allocated node slice for node'
   means: the network gives every node a slice of addresses (node_slice_size), and whereabouts finds none under the name of this host
   cure: 'See whether the NodeSlicePool lists this node. If it does, the host calls itself by another name than its Node: upgrade whereabouts to 0.9.4 or later, or write the name of the Node into /etc/cni/net.d/whereabouts.d/nodename on the host. If not, run the node slice controller (node-slice-controller.yaml), and give the range a free slice for each node. Pods follow by themselves.'
-  run: ['kubectl get nodeslicepools.whereabouts.cni.cncf.io -A -o yaml']
+  run: ['# if the NodeSlicePool lists this node: echo {node} > /etc/cni/net.d/whereabouts.d/nodename  # on {node}', '# if there is no node slice controller: kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/node-slice-controller.yaml', 'kubectl get nodeslicepools.whereabouts.cni.cncf.io -A -o yaml']
   seen: 'error at storage engine: no allocated node slice for node'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/storage/kubernetes/ipam.go
 - says: 'failed to update the reservation list: the server rejected our request due to an error in our request'
@@ -675,13 +675,13 @@ messages:
 - says: 'cni plugin not initialized'
   means: no file of a network plugin lies in /etc/cni/net.d of this node, so the node stays NotReady
   cure: 'Bring the pod of the default network (calico-node, cilium, kube-flannel, kube-ovn-cni) on this node to Running; it writes the file, and the node gets Ready by itself. If no such pod exists there, look at tolerations and nodeSelector of its DaemonSet.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}', 'kubectl describe node {node}']
+  run: ['# if that pod runs, so that it writes the file again: kubectl -n <namespace> delete pod <its pod on {node}>', 'kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
   seen: 'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized'
   source: https://github.com/containerd/containerd/blob/main/internal/cri/server/status.go
 - says: 'No CNI configuration file in {dir}. Has your network provider started?'
   means: 'no file of a network plugin lies in {dir} of this node, so the node stays NotReady'
   cure: 'Bring the pod of the default network on this node to Running; it writes the file. If the pod runs, it writes to another folder than {dir}: compare its host path with network_dir of CRI-O.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
+  run: ['# if that pod runs, so that it writes the file again: kubectl -n <namespace> delete pod <its pod on {node}>', 'kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
   seen: 'NetworkPluginNotReady message:Network plugin returns error: No CNI configuration file in /etc/cni/net.d/. Has your network provider started?'
   source: https://github.com/openshift/multus-cni/issues/22
 - says: 'netplugin failed but error parsing its diagnostic message'
@@ -1796,7 +1796,7 @@ messages:
   lasts: true
   means: 'the definition (CRD) of OverlappingRangeIPReservation in this cluster is a faulty one, as some releases of the NVIDIA network operator bring it, and wants fields that whereabouts does not have'
   cure: 'Apply the CRD file of your whereabouts release (doc/crds/whereabouts.cni.cncf.io_overlappingrangeipreservations.yaml in its repository) over it.'
-  run: ['kubectl get crd overlappingrangeipreservations.whereabouts.cni.cncf.io -o yaml']
+  run: ['# with the release of whereabouts that runs: kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_overlappingrangeipreservations.yaml']
   seen: 'error at storage engine: OverlappingRangeIPReservation.whereabouts.cni.cncf.io "10.0.0.1" is invalid: [spec.range: Required value, spec.allocations: Required value]'
   source: https://github.com/Mellanox/network-operator/issues/1685
 - says: 'range set {first} overlaps with {second}'
@@ -1908,7 +1908,7 @@ messages:
   lasts: true
   means: 'this node is called {value}, but whereabouts before 0.9.4 looks for the slice under the short host name'
   cure: 'Upgrade whereabouts to 0.9.4 or later together with its DaemonSet manifest, which writes the full name of the node to the host.'
-  run: ['kubectl get nodeslicepools.whereabouts.cni.cncf.io -A -o yaml']
+  run: ['# until the upgrade: echo {node} > /etc/cni/net.d/whereabouts.d/nodename  # on {node}', 'kubectl get nodeslicepools.whereabouts.cni.cncf.io -A -o yaml']
   seen: 'error at storage engine: no allocated node slice for node'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/commit/f424ee5543768db8f3ae204471bc606b7227e4fb
 - says: 'timeout contacting kube-api, failed to patch node "{node_name}"'
@@ -2306,7 +2306,7 @@ messages:
   lasts: true
   means: 'Talos brings only a few CNI plugins itself, and {plugin} is not among them'
   cure: Add an init container with the image ghcr.io/siderolabs/install-cni (command /install-cni.sh, folder /opt/cni/bin of the node mounted at /host/opt/cni/bin) to DaemonSet kube-multus-ds. Waiting pods follow by themselves.
-  run: ['kubectl -n kube-system get daemonset kube-multus-ds -o yaml']
+  run: ['kubectl -n kube-system edit daemonset kube-multus-ds']
   seen: 'error adding container to network "macvlan-static": failed to find plugin "macvlan" in path [/opt/cni/bin]'
   source: https://github.com/siderolabs/talos/discussions/7583
 - says: 'error reading cached NetConf in {dir} with name'
