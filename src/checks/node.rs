@@ -3,6 +3,7 @@
 pub(crate) mod budgets;
 mod clocks;
 pub mod cluster_dns_failing;
+mod cni_files;
 pub mod cni_not_ready;
 pub mod daemon_unschedulable;
 pub mod daemon_volume_failing;
@@ -30,6 +31,7 @@ pub mod restarts_repeatedly;
 mod scheduler;
 pub mod service_proxy_down;
 mod shot;
+mod source;
 pub(crate) mod taints;
 
 use std::collections::BTreeMap;

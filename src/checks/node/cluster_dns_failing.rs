@@ -98,8 +98,16 @@ fn all_down(down: &[&PodRow], label: &str) -> Finding {
     let summary = say!("no DNS pod is Ready: no name resolves in the cluster");
     let remedy =
         Remedy::open(say!("find out why the DNS pods do not run; most often it is the network of their nodes"))
-            .command(format!("kubectl -n {ns} get pods -o wide -l '{label}'"))
+            .later(
+                "when the network of their nodes is repaired, or these are cordoned",
+                &format!("kubectl -n {ns} delete pods -l '{label}'"),
+            )
             .command(format!("kubectl -n {ns} describe pods -l '{label}'"));
+    let remedy = match down.iter().any(|row| row.name.starts_with("coredns-") && row.status == "CrashLoopBackOff") {
+        true => remedy
+            .later("if it began with a change of the Corefile", &format!("kubectl -n {ns} edit configmap coredns")),
+        false => remedy,
+    };
     Finding::critical(first, summary, remedy)
         .also(objects)
         .at(down.iter().flat_map(|row| node(row)))

@@ -1,5 +1,6 @@
 use jiff::Timestamp;
 
+use super::cni_files::despite_agent;
 use super::{boots, taints, unplaced, unschedulable};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
@@ -25,18 +26,21 @@ check! {
     /// # Fix
     /// Repair the agent; after a boot give it two minutes.
     ///
+    /// If the agent runs and the node stays NotReady, delete the pod that writes the first file in `/etc/cni/net.d`: that of
+    /// Multus, or else the agent's.
+    ///
     /// # References
     /// Kubernetes: Concepts, Extending Kubernetes, "Network Plugins".
     "NODE007" "cni-not-ready" Node,
     needs: [
         Nodes, DaemonSets, MonPods, MgrPods, OsdPods, PreparePods, MdsPods, RgwPods, GatewayPods, CsiPods, RebootEvents, PodTables,
-        Objects,
+        Objects, Logs,
     ],
     breaks: PodNetwork,
 }
 
 /// The agents of the common CNIs. `kube-ovn-cni` is not among them: it has checks of its own.
-const AGENTS: &[&str] = &[
+pub(super) const AGENTS: &[&str] = &[
     "calico-node",
     "cilium",
     "kube-flannel-ds",
@@ -66,8 +70,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let down = nodes.iter().filter(|node| !node.is_ready());
     let objects = facts.each(down, |facts, node| facts.object::<Node>("", &node.name));
     let (pods, objects) = both(pods, objects)?;
-    let mut findings: Vec<Finding> =
-        objects.seen.iter().filter_map(|(row, node)| plugin_not_ready(row, (*node)?)).collect();
+    let unready = objects.seen.iter().filter_map(|(row, node)| Some((*row, plugin_not_ready(row, (*node)?)?)));
+    let unready = facts.each(unready, |facts, (row, finding)| {
+        let is_young = finding.since.is_some_and(|since| facts.now().duration_since(since).as_secs() < PATIENCE);
+        if is_young { Ok(finding.clone()) } else { despite_agent(facts, row, finding.clone()) }
+    })?;
+    let mut findings: Vec<Finding> = unready.seen.into_iter().map(|(_, finding)| finding).collect();
     // Of a node that is not Ready the row says nothing new: NODE001 has it, or the finding above.
     let ready = |row: &PodRow| nodes.iter().any(|node| node.name == row.node && node.is_ready());
     let sick = pods.seen.iter().flat_map(|(set, rows)| rows.iter().map(move |row| (*set, row)));
@@ -76,7 +84,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     findings.extend(agents.seen.iter().filter_map(|((set, row), pod)| agent_down(set, row, pod, facts.now())));
     let refusing = refusing(facts, nodes, &findings)?;
     findings.extend(refusing.seen.into_iter().map(|(_, finding)| finding));
-    let blind = [pods.blind, objects.blind, agents.blind, refusing.blind];
+    let blind = [pods.blind, objects.blind, unready.blind, agents.blind, refusing.blind];
     Ok(Answered::judged(findings).blind(blind.into_iter().flatten()))
 }
 
@@ -113,7 +121,7 @@ fn unavailable(row: &NodeRow, said: &Condition) -> Finding {
         "look at what sets up the network of {}: the CNI's agent there, or the cloud's route controller",
         row.name
     ))
-    .command(format!("kubectl describe node {}", row.name))
+    .later("if the agent runs there, so that it reports again", "kubectl -n <namespace> delete pod <its pod there>")
     .command(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={}", row.name));
     let excerpt = format!("True, {}: {}", said.reason, said.message);
     let evidence = Evidence::field(&object, "status.conditions[NetworkUnavailable]", excerpt);
@@ -152,9 +160,16 @@ fn agent_down(set: &DaemonSet, row: &PodRow, pod: &Pod, now: Timestamp) -> Optio
     let (ns, name) = (&set.metadata.namespace, &set.metadata.name);
     let object = ObjectRef::pod(pod);
     let summary = say!("{} on node {} is not Ready: pods that start there get no network", name, row.node);
-    let remedy = Remedy::open(say!("read the log of {} and repair what it names", row.name))
-        .command(format!("kubectl -n {ns} describe pod {}", row.name))
-        .command(format!("kubectl -n {ns} logs {} --all-containers --tail=50", row.name));
+    let remedy = Remedy::open(say!("read the log of {} and repair what it names", row.name));
+    // One that crashes is started again anyway.
+    let remedy = match row.status.ends_with("CrashLoopBackOff") {
+        true => remedy.later(
+            "if it began with a change of the DaemonSet",
+            &format!("kubectl -n {ns} rollout undo daemonset {name}"),
+        ),
+        false => remedy.later("if it hangs and names no fault", &format!("kubectl -n {ns} delete pod {}", row.name)),
+    };
+    let remedy = remedy.command(format!("kubectl -n {ns} logs {} --all-containers --tail=50", row.name));
     let said = Evidence::field(&object, "status.conditions[Ready]", &ready.message).at(since);
     let finding = Finding::warning(object, summary, remedy).at([Place::node(&row.node)]);
     Some(finding.since(since).evidence([Evidence::pod_row(row, ns), said]))

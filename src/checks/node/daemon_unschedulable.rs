@@ -2,12 +2,12 @@ use super::gone_host::osd_without_node;
 use super::maintenance::in_maintenance;
 use super::old_pod::held;
 use super::scheduler::{Reason, decode};
-use super::{bound_to, daemon_of, labels, taints, unplaced, unschedulable};
+use super::{bound_to, daemon_of, labels, source, taints, unplaced, unschedulable};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::known::where_set;
 use crate::facts::tables::{NodeRow, PodRow};
-use crate::facts::{Cluster, Facts, Gap, both};
+use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::{Condition, Pod};
 use crate::say;
 use crate::state::State;
@@ -35,6 +35,9 @@ check! {
     /// ReplicaSet down, and let the Deployment replace its pods by the strategy Recreate. The ceph-csi-operator does so for the
     /// controllers of CSI since 0.4.1.
     ///
+    /// If the node of an OSD is gone and new nodes without OSDs have joined, look for its disk there first, and point the
+    /// OSD's `nodeSelector` to the node that has it.
+    ///
     /// # References
     /// Kubernetes: Scheduling, "Assigning Pods to Nodes" and "Taints and Tolerations"; Rook: CRDs/Cluster,
     /// "Placement Configuration Settings".
@@ -61,11 +64,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let held = held(facts, row, pod, &words.message)?;
             let (reason, commands, more) = match held {
                 Some(held) => (held.reason, held.commands, held.evidence),
-                None => (unmet.unwrap_or(reason), Vec::new(), Vec::new()),
+                None => {
+                    let (reason, labelled) = unmet.unwrap_or((reason, None));
+                    let commands = labelled.into_iter().chain(cures(facts, pod, &reason, &named, nodes)?).collect();
+                    (reason, commands, Vec::new())
+                }
             };
             let set_in = where_set(facts, reason.field, pod)?;
             let waiting = Waiting { row, pod, words, reason, set_in, commands };
-            let found = finding(facts.cluster()?, waiting, &named, nodes).evidence(more);
+            let found = finding(facts, waiting, &named, nodes)?.evidence(more);
             // Without its job no disk of a node becomes an OSD; without any the cluster has none. One that waits for its
             // claim has no disk yet, which OSD012 tells.
             let waits_for_claim = words.message.to_lowercase().contains("persistentvolumeclaim");
@@ -101,7 +108,22 @@ struct Waiting<'s> {
     commands: Vec<String>,
 }
 
-fn finding(cluster: &Cluster, waiting: Waiting<'_>, named: &str, nodes: &[NodeRow]) -> Finding {
+/// The commands that would let a pod have a node, each if that is what is wanted.
+fn cures(facts: &Facts<'_>, pod: &Pod, reason: &Reason, words: &str, nodes: &[NodeRow]) -> Result<Vec<String>, Gap> {
+    if ["affinity", "tolerations", "resources"].contains(&reason.field) {
+        let edit = source::of_placement(facts, pod)?;
+        return Ok(edit.map(|edit| format!("# to change its {}: {edit}", reason.field)).into_iter().collect());
+    }
+    let wanted = wanted_nodes(pod, words, nodes);
+    let cordoned = nodes.iter().filter(|node| node.is_ready() && node.is_cordoned());
+    let cordoned = cordoned.filter(|node| wanted.contains(&Place::node(&node.name)));
+    Ok(cordoned
+        .take(3)
+        .map(|node| format!("# if no maintenance is going on: kubectl uncordon {}", node.name))
+        .collect())
+}
+
+fn finding(facts: &Facts<'_>, waiting: Waiting<'_>, named: &str, nodes: &[NodeRow]) -> Result<Finding, Gap> {
     let Waiting { row, pod, words, reason, set_in, commands } = waiting;
     let object = ObjectRef::pod(pod);
     let summary = say!("pod {} is Pending: {}", row.name, reason.why);
@@ -113,16 +135,17 @@ fn finding(cluster: &Cluster, waiting: Waiting<'_>, named: &str, nodes: &[NodeRo
     let is_known = reason.field != "hostNetwork";
     let remedy = if is_known { Remedy::proved(fix) } else { Remedy::guided(fix) };
     let remedy = commands.into_iter().fold(remedy, Remedy::command);
-    let remedy = remedy.command(format!("kubectl -n {} describe pod {}", row.ns, row.name)).command(
+    let remedy = remedy.command(
         "kubectl get nodes -o custom-columns=NAME:.metadata.name,UNSCHEDULABLE:.spec.unschedulable,TAINTS:.spec.taints",
     );
     let gone = bound_to(pod).filter(|host| node_of(host, nodes).is_none());
-    let (summary, remedy) = gone.and_then(|host| osd_without_node(cluster, row, host)).unwrap_or((summary, remedy));
+    let gone = gone.map(|host| osd_without_node(facts, row, pod, host)).transpose()?.flatten();
+    let (summary, remedy) = gone.unwrap_or((summary, remedy));
     let evidence = Evidence::field(&object, "status.conditions[PodScheduled]", &words.message);
-    Finding::warning(object, summary, remedy)
+    Ok(Finding::warning(object, summary, remedy)
         .at(wanted_nodes(pod, named, nodes).into_iter().chain(daemon_of(row)))
         .since(words.last_transition_time)
-        .evidence([evidence.at(words.last_transition_time)])
+        .evidence([evidence.at(words.last_transition_time)]))
 }
 
 /// A pod that is bound to a node waits for that one, whatever the others lack.

@@ -227,7 +227,7 @@ fn cordoned(
         let severity = if long { Severity::Warning } else { Severity::Info };
         let summary = say!("drain of node {} waits for the PodDisruptionBudget {}", row.name, name);
         let remedy = Remedy::proved(say!("make Ceph healthy and the drain goes on by itself: the budget allows the next pod once the other monitors are in quorum and all placement groups are active+clean; do not force the drain and do not delete the budget"))
-            .command(format!("kubectl -n {ns} get poddisruptionbudgets"))
+            .later("if Ceph needs this node to get healthy, stop the drain, then", &format!("kubectl uncordon {}", row.name))
             .command(format!("kubectl -n {ns} describe poddisruptionbudget {name}"));
         return Finding::new(severity, object, summary, remedy).at(at).since(since).evidence(said);
     }

@@ -1,8 +1,9 @@
 use std::collections::BTreeMap;
 
-use super::{VERSION_JOBS, daemon_of, rook_pods};
+use super::{VERSION_JOBS, daemon_of, rook_pods, source};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::known::cure_of;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, both};
 use crate::knowledge::Step;
@@ -30,9 +31,12 @@ check! {
     /// # References
     /// Kubernetes: Concepts, Images; Rook: Upgrade/ceph-upgrade, "Ceph images".
     "NODE010" "image-pull-failing" Node,
-    needs: [MonPods, MgrPods, OsdPods, PreparePods, MdsPods, RgwPods, GatewayPods, CsiPods, PodTables, Objects],
+    needs: [Discovery, CephClusters, Operators, MonPods, MgrPods, OsdPods, PreparePods, MdsPods, RgwPods, GatewayPods, CsiPods, PodTables, Objects],
     breaks: Image,
 }
+
+/// The name of the failures that another name of the image cures.
+const MISNAMED: &str = "image";
 
 const STATUS: &[&str] = &["ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"];
 
@@ -58,7 +62,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             images.entry(&container.image).or_default().push(Stuck { row, pod, message, events });
         }
     }
-    let findings = images.iter().map(|(image, stuck)| finding(image, stuck)).collect();
+    let findings = images.iter().map(|(image, stuck)| finding(facts, image, stuck)).collect::<Result<_, _>>()?;
     Ok(Answered::judged(findings).blind(opened.blind).blind(pods.blind).blind(jobs.blind))
 }
 
@@ -86,7 +90,7 @@ impl Stuck<'_> {
 }
 
 /// One image, one cause and one remedy, however many pods wait for it.
-fn finding(image: &str, stuck: &[Stuck<'_>]) -> Finding {
+fn finding(facts: &Facts<'_>, image: &str, stuck: &[Stuck<'_>]) -> Result<Finding, Gap> {
     let evidence: Vec<Evidence> = stuck.iter().map(Stuck::said).collect();
     let decoded = evidence.iter().find_map(|said| Step::ImagePull.failure(&said.excerpt));
     let (why, fix) = decoded
@@ -97,7 +101,16 @@ fn finding(image: &str, stuck: &[Stuck<'_>]) -> Finding {
     let describe = stuck.first().map(|it| format!("kubectl -n {} describe pod {}", it.row.ns, it.row.name));
     let summary = say!("image {} cannot be pulled: {}", image, why);
     let mut remedy = Remedy::guided(fix);
-    remedy.commands.extend(describe);
+    match stuck.first().filter(|_| decoded.is_some_and(|failure| failure.name == MISNAMED)) {
+        Some(it) => remedy.commands = source::of_image(facts, it.pod, image)?,
+        None => remedy.commands.extend(decoded.into_iter().flat_map(|failure| {
+            let node = stuck.first().map(|it| ("node".to_owned(), it.row.node.clone()));
+            cure_of(failure, &node.into_iter().collect()).commands
+        })),
+    }
+    if remedy.commands.is_empty() {
+        remedy.commands.extend(describe);
+    }
     let places = stuck.iter().flat_map(|it| [Some(Place::node(&it.row.node)), daemon_of(it.row)]).flatten();
-    Finding::critical(first, summary, remedy).also(objects).detail(image).at(places).evidence(evidence)
+    Ok(Finding::critical(first, summary, remedy).also(objects).detail(image).at(places).evidence(evidence))
 }

@@ -99,7 +99,10 @@ fn finding(node: &NodeRow, asks: Option<&'static str>, several: bool) -> Option<
         None => return None,
     };
     let object = ObjectRef::node(&node.name);
-    let remedy = Remedy::advice(fix).command("kubectl get nodes -o wide");
+    let remedy = match severity {
+        Severity::Info => Remedy::advice(fix),
+        _ => Remedy::guided(fix).later("to keep new pods off it until then", &format!("kubectl cordon {}", node.name)),
+    };
     let evidence = Evidence::field(&object, "status.nodeInfo.kernelVersion", name);
     Some(Finding::new(severity, object, summary, remedy).at([Place::node(&node.name)]).evidence([evidence]))
 }

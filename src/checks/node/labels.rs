@@ -4,11 +4,13 @@ use crate::facts::{Facts, Gap, OPEN_AT_MOST};
 use crate::lang::listed;
 use crate::objects::kube::{LabelSelector, Node, Pod, Requirement};
 use crate::say;
+use crate::shell::quoted;
 
 use super::scheduler::Reason;
 
 /// The rules of the pod's node affinity that no node fulfils, by itself or together; None if that is not what keeps it.
-pub(super) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<Reason>, Gap> {
+/// Beside them the command that gives a node the labels that none has.
+pub(super) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<(Reason, Option<String>)>, Gap> {
     let terms = "/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms";
     let terms = pod.spec.affinity.pointer(terms).and_then(|terms| terms.as_array());
     // Of several terms one would do: that is another question for each.
@@ -32,14 +34,14 @@ pub(super) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<Reason>, Gap>
         let alone = LabelSelector { match_expressions: vec![(*expression).clone()], ..LabelSelector::default() };
         nodes.iter().any(|node| alone.matches(&node.metadata.labels))
     };
-    let lacking: Vec<String> =
-        term.match_expressions.iter().filter(|expression| !is_met(expression)).map(Requirement::query).collect();
+    let lacking: Vec<&Requirement> = term.match_expressions.iter().filter(|expression| !is_met(expression)).collect();
     if !lacking.is_empty() {
-        return Ok(Some(Reason {
-            why: say!("no node has the label that it asks for: {}", listed(lacking)),
+        let reason = Reason {
+            why: say!("no node has the label that it asks for: {}", listed(lacking.iter().map(|it| it.query()))),
             fix: say!("label the nodes that are meant, or correct the rule"),
             field: "affinity",
-        }));
+        };
+        return Ok(Some((reason, labelling(&lacking))));
     }
     let of_device_set = pod.metadata.labels.contains_key("ceph.rook.io/DeviceSet");
     let rules = listed(term.match_expressions.iter().map(Requirement::query));
@@ -52,9 +54,21 @@ pub(super) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<Reason>, Gap>
             "give one node all these labels, or take a rule out: Rook merges spec.placement.all into the placement of each daemon"
         )
     };
-    Ok(Some(Reason {
+    let reason = Reason {
         why: say!("no node matches all its rules, though each rule matches some node: {}", rules),
         fix,
         field: "affinity",
-    }))
+    };
+    Ok(Some((reason, None)))
+}
+
+/// None where a label must be absent, or is one that Kubernetes sets.
+fn labelling(lacking: &[&Requirement]) -> Option<String> {
+    let labels = lacking.iter().map(|it| {
+        let can_be_set = ["In", "Exists"].contains(&it.operator.as_str()) && !it.key.starts_with("kubernetes.io/");
+        let value = it.values.first().map_or("true", String::as_str);
+        can_be_set.then(|| format!("{}={}", quoted(&it.key), quoted(value)))
+    });
+    let labels: Vec<String> = labels.collect::<Option<_>>()?;
+    Some(format!("# for each node that is meant: kubectl label node <node> {}", labels.join(" ")))
 }

@@ -12,6 +12,7 @@ use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::lang::listed;
 use crate::objects::kube::{Claim, ConfigMap, Event, Pod};
 use crate::say;
+use crate::shell::quoted;
 
 check! {
     /// # What it looks at
@@ -119,8 +120,27 @@ fn is_there(facts: &Facts<'_>, object: &ObjectRef) -> Result<bool, Gap> {
     })
 }
 
+/// What it held no API shows any more.
+fn made_again(object: &ObjectRef) -> Remedy {
+    let (ns, name) = (&object.namespace, quoted(&object.name));
+    let remedy = Remedy::guided(say!(
+        "create {} again, or correct the name that the pods use for it; the pods then go on by themselves",
+        object
+    ))
+    .later("from its manifest or a backup", &format!("kubectl -n {ns} apply -f <file>"));
+    let kind = match object.kind.as_str() {
+        "ConfigMap" => "configmap",
+        "Secret" => "secret generic",
+        _ => return remedy,
+    };
+    remedy
+        .later("or from the files that it held", &format!("kubectl -n {ns} create {kind} {name} --from-file=<folder>"))
+}
+
 fn finding(facts: &Facts<'_>, object: &ObjectRef, waiting: &[Waiting<'_>]) -> Result<Option<Finding>, Gap> {
-    let Some(first) = waiting.first() else { return Ok(None) };
+    if waiting.is_empty() {
+        return Ok(None);
+    }
     let names = listed(waiting.iter().take(6).map(|it| it.pod.stable_name()));
     let summary = match waiting.len() {
         1 => say!("{} does not exist, and a pod waits for it: {}", object, names),
@@ -128,11 +148,7 @@ fn finding(facts: &Facts<'_>, object: &ObjectRef, waiting: &[Waiting<'_>]) -> Re
     };
     let remedy = match cure_for_missing(facts, object)? {
         Some(known) => known,
-        None => Remedy::guided(say!(
-            "create {} again, or correct the name that the pods use for it; the pods then go on by themselves",
-            object
-        ))
-        .command(format!("kubectl -n {} describe pod {}", object.namespace, first.row.name)),
+        None => made_again(object),
     };
     let nodes = waiting.iter().filter(|it| !it.row.node.is_empty()).map(|it| Place::node(&it.row.node));
     Ok(Some(

@@ -159,11 +159,9 @@ fn placed(facts: &Facts<'_>, told: &Told<'_>, mon: &str, summary: Text, severity
         (None, Ok(cluster)) => ObjectRef::cluster(cluster),
         (None, Err(_)) => ObjectRef::node(""),
     };
-    Finding::new(severity, object, summary, remedy(host_of(told, mon))).detail(format!("mon.{mon}")).at([
-        Place::daemon("mon", mon),
-    ]
-    .into_iter()
-    .chain(node.map(Place::node)))
+    Finding::new(severity, object, summary, remedy(host_of(told, mon), node.unwrap_or("that host")))
+        .detail(format!("mon.{mon}"))
+        .at([Place::daemon("mon", mon)].into_iter().chain(node.map(Place::node)))
 }
 
 fn node_finding(node: &str, offset: f64) -> Finding {
@@ -172,7 +170,7 @@ fn node_finding(node: &str, offset: f64) -> Finding {
         true => say!("clock of node {} is about {} s ahead of the other nodes", node, seconds),
         false => say!("clock of node {} is about {} s behind the other nodes", node, seconds),
     };
-    Finding::warning(ObjectRef::node(node), summary, remedy(say!("node {}", node)))
+    Finding::warning(ObjectRef::node(node), summary, remedy(say!("node {}", node), node))
         .at([Place::node(node)])
         .evidence([lease_evidence(node, offset)])
 }
@@ -183,12 +181,13 @@ fn lease_evidence(node: &str, offset: f64) -> Evidence {
     Evidence::field(&object, "spec.renewTime", format!("{:.1} s {side}", offset.abs()))
 }
 
-fn remedy(host: Text) -> Remedy {
+fn remedy(host: Text, node: &str) -> Remedy {
     Remedy::proved(say!(
         "repair the time source of {} and step its clock: run the commands on that host; the warning goes within 30 s; do not raise mon_clock_drift_allowed",
         host
     ))
-    .command("chronyc tracking")
-    .command("chronyc sources -v")
-    .command("chronyc makestep")
+    .command(format!("chronyc makestep  # on {node}"))
+    .command(format!("chronyc sources -v  # on {node}"))
+    .later("if chrony does not run, or its sources were corrected", &format!("systemctl restart chronyd  # on {node}"))
+    .later("if the host has systemd-timesyncd instead", &format!("systemctl restart systemd-timesyncd  # on {node}"))
 }

@@ -53,9 +53,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let host = node.and_then(|node| node.metadata.labels.get("kubernetes.io/hostname")).unwrap_or(&row.name);
         let bound = waiting.seen.iter().filter(|(_, pod)| bound_to(pod) == Some(host)).map(|(row, _)| *row);
         let pods = pods.rows.iter().copied().filter(|pod| pod.node == row.name).chain(bound);
-        let finding = finding(row, ready, pods.filter_map(daemon_of).collect());
+        let is_fenced = node.is_some_and(is_out_of_service);
+        let finding = finding(row, ready, is_fenced, pods.filter_map(daemon_of).collect());
         // Somebody has said that it is off, and it carried nothing.
-        let is_known = node.is_some_and(is_out_of_service) && finding.severity == Severity::Warning;
+        let is_known = is_fenced && finding.severity == Severity::Warning;
         let finding = if is_known { Finding { severity: Severity::Info, ..finding } } else { finding };
         if may_need_cgroup_v2(row, facts.nodes()?) { Ok(with_cgroups(finding, row)) } else { Ok(finding) }
     });
@@ -84,7 +85,49 @@ fn with_cgroups(finding: Finding, row: &NodeRow) -> Finding {
     Finding { remedy, ..finding }.evidence([version])
 }
 
-fn finding(row: &NodeRow, ready: Option<&Condition>, daemons: BTreeSet<Place>) -> Finding {
+/// The unit of systemd that runs the kubelet. k3s and RKE2 run the container runtime in it, too.
+fn unit(row: &NodeRow) -> &'static str {
+    match (row.version.contains("+k3s"), row.version.contains("+rke2"), row.roles.contains("control-plane")) {
+        (true, _, true) => "k3s",
+        (true, _, false) => "k3s-agent",
+        (_, true, true) => "rke2-server",
+        (_, true, false) => "rke2-agent",
+        _ => "kubelet",
+    }
+}
+
+/// The command that restarts the container runtime of a node.
+pub(super) fn restart_runtime(row: &NodeRow) -> String {
+    match unit(row) {
+        "kubelet" => format!("systemctl restart containerd  # on {}; with CRI-O restart crio", row.name),
+        unit => format!("systemctl restart {unit}  # on {}", row.name),
+    }
+}
+
+/// A kubelet that says `False` lives, and so does its node.
+fn remedy(row: &NodeRow, ready: Option<&Condition>, is_fenced: bool) -> Remedy {
+    let (name, unit) = (&row.name, unit(row));
+    let remedy = Remedy::proved(say!(
+        "bring {} back (power, network, kubelet); replace its daemons only once it is proved to be off for good",
+        name
+    ));
+    let restart = format!("systemctl restart {unit}  # on {name}");
+    let remedy = match ready.filter(|ready| ready.status == "False") {
+        Some(ready) if is_of_network(ready) => remedy,
+        Some(ready) if ["container runtime", "PLEG"].iter().any(|words| ready.message.contains(words)) => {
+            remedy.later("if the container runtime is down or hangs", &restart_runtime(row))
+        }
+        Some(_) => remedy.later("when what the kubelet names is repaired", &restart),
+        None if is_fenced => remedy.later("if the host answers", &restart),
+        None => remedy.later("if the host answers", &restart).later(
+            "only if it is proved to be powered off, so that its pods and volumes can move",
+            &format!("kubectl taint node {name} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"),
+        ),
+    };
+    remedy.command(format!("journalctl -u {unit} -n 50  # on {name}"))
+}
+
+fn finding(row: &NodeRow, ready: Option<&Condition>, is_fenced: bool, daemons: BTreeSet<Place>) -> Finding {
     let object = ObjectRef::node(&row.name);
     let carried: Vec<&str> = daemons
         .iter()
@@ -95,12 +138,7 @@ fn finding(row: &NodeRow, ready: Option<&Condition>, daemons: BTreeSet<Place>) -
         false => say!("node {} is not Ready; it carried {}", row.name, carried.join(", ")),
     };
     let severity = if carried.is_empty() { Severity::Warning } else { Severity::Critical };
-    let remedy = Remedy::proved(say!(
-        "bring {} back (power, network, kubelet); replace its daemons only once it is proved to be off for good",
-        row.name
-    ))
-    .command(format!("kubectl describe node {}", row.name))
-    .command(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={}", row.name));
+    let remedy = remedy(row, ready, is_fenced);
     let evidence = match ready {
         Some(ready) => {
             let excerpt = format!("{}, {}: {}", ready.status, ready.reason, ready.message);

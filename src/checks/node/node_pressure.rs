@@ -126,6 +126,28 @@ impl Eater<'_> {
     }
 }
 
+/// With the commands that help a node under this pressure.
+fn relieved(remedy: Remedy, pressure: &str, node: &str) -> Remedy {
+    match pressure {
+        "DiskPressure" => remedy
+            .later("if images can be pulled again", &format!("crictl rmi --prune  # on {node}"))
+            .later(
+                "if the old journal is not needed",
+                &format!("journalctl --rotate && journalctl --vacuum-size=500M  # on {node}"),
+            )
+            .command(format!("df -h /var/lib/kubelet /var/log  # on {node}")),
+        "MemoryPressure" => remedy
+            .later(
+                "for the application that takes it",
+                "kubectl -n <namespace> set resources deployment <name> --limits=memory=<size>",
+            )
+            .command("kubectl top pods -A --sort-by=memory"),
+        _ => remedy
+            .later("for the pod that makes them", "kubectl -n <namespace> delete pod <pod>")
+            .command(format!("ps -eo nlwp,cgroup:200 --sort=-nlwp | head  # on {node}")),
+    }
+}
+
 fn finding(name: &str, node: &Node, evicted: &[&PodRow], carries: bool) -> Option<Finding> {
     let object = ObjectRef::node(name);
     let under = |condition: &&Condition| {
@@ -145,7 +167,7 @@ fn finding(name: &str, node: &Node, evicted: &[&PodRow], carries: bool) -> Optio
     };
     let fix = known.clone().map(|(.., fix)| fix()).next();
     let fix = fix.unwrap_or_else(|| say!("delete what is left of the evicted pods"));
-    let mut remedy = Remedy::proved(fix).command(format!("kubectl describe node {name}"));
+    let mut remedy = pressures.iter().fold(Remedy::proved(fix), |remedy, it| relieved(remedy, &it.kind, name));
     let namespaces: BTreeSet<&str> = evicted.iter().map(|row| row.ns.as_str()).collect();
     for ns in namespaces {
         remedy = remedy

@@ -88,6 +88,8 @@ fn cold_start(boots: &BTreeMap<String, Boot>) -> Finding {
     ))
     .command("kubectl get nodes")
     .command("kubectl get pods -A -o wide | grep -v Running");
+    // What is said of one boot knows less, and lacks the warning.
+    let remedy = Remedy { is_proved: true, ..remedy };
     Finding::critical(first, summary, remedy)
         .also(objects)
         .at(names.iter().map(|name| Place::node(*name)))

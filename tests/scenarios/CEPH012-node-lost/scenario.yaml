@@ -4,5 +4,6 @@ happens:
 - lose_node: {node: birch-w1, since: 3m 31s}
 expect:
   finds:
+    - {code: NODE001, says: ['out-of-service=nodeshutdown:NoExecute']}
     - {code: CEPH012, severity: critical, says: [object store objects is not served, on birch-w1]}
   below: {CEPH012: NODE001}

@@ -7,4 +7,4 @@ expect:
     - code: NET005
       id: NET005/NetworkAttachmentDefinition/rook-ceph/pubilc-net
       severity: critical
-      says: [rook-ceph/public-net, spec.network.selectors.public]
+      says: ['{"selectors":{"public":"rook-ceph/public-net"}}', rook-ceph/public-net, spec.network.selectors.public]

@@ -18,5 +18,5 @@ expect:
     - code: NET014
       id: NET014/Node/elm-02#macvlan
       severity: critical
-      says: [elm-02 has no CNI plugin macvlan, "the reference plugins"]
+      says: ['tar -xz -C /opt/cni/bin ./macvlan', elm-02 has no CNI plugin macvlan, "the reference plugins"]
   silent: [NET013, NET023]

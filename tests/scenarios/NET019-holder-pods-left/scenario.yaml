@@ -69,6 +69,6 @@ expect:
     says:
     - csi-rbdplugin-holder-rook-ceph
     - 6 holder pods
-    - kubectl -n rook-ceph get pods -l
+    - kubectl -n rook-ceph delete pod -l
   roots:
   - NET019

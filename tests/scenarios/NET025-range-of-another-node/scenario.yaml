@@ -20,6 +20,6 @@ expect:
     - code: NET025
       id: NET025/Node/birch-w1
       severity: critical
-      says: ["outside its podCIDR 10.244.1.0/24", "csi-rbdplugin-provisioner-ch4gqqtvgl-fnt9x", "in the range of birch-cp1", "/etc/cni/net.d"]
+      says: ['mv /etc/cni/net.d/<file>', "outside its podCIDR 10.244.1.0/24", "csi-rbdplugin-provisioner-ch4gqqtvgl-fnt9x", "in the range of birch-cp1", "/etc/cni/net.d"]
   roots: [NET025]
   below: {CSI010: NET025}

@@ -19,6 +19,6 @@ expect:
     - code: OVN013
       id: OVN013/Node/elm-02
       severity: warning
-      says: [5b0e6f0e-5a53-4b5e-9d53-0f2a1f0b8c11, "ovn.kubernetes.io/chassis", a7f13cd1-01e6-466b-a8fb-22153152aadb, "spec.nodeName=elm-02"]
+      says: ['delete pod -l app=ovs --field-selector spec.nodeName=elm-02', 5b0e6f0e-5a53-4b5e-9d53-0f2a1f0b8c11, "ovn.kubernetes.io/chassis", a7f13cd1-01e6-466b-a8fb-22153152aadb, "spec.nodeName=elm-02"]
   roots: [OVN013]
   below: {OVN005: OVN013}

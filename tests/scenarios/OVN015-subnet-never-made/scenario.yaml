@@ -9,5 +9,5 @@ add:
         spec: {config: '{"cniVersion": "0.3.0", "type": "macvlan", "master": "ens224", "mode": "bridge", "ipam": {"type": "kube-ovn", "server_socket": "/run/openvswitch/kube-ovn-daemon.sock", "provider": "cameras.apps"}}'}
 expect:
   finds:
-    - {code: OVN015, id: OVN015/NetworkAttachmentDefinition/apps/cameras, severity: warning, says: ["no Subnet has it", "with cameras.apps as its spec.provider"]}
+    - {code: OVN015, id: OVN015/NetworkAttachmentDefinition/apps/cameras, severity: warning, says: ['"provider":"cameras.apps"', "no Subnet has it", "with cameras.apps as its spec.provider"]}
   roots: [OVN015]

@@ -26,7 +26,7 @@ write:
   ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_quorum_status_--format_json-pretty: |
     {"quorum": [0, 2], "quorum_names": ["a", "c"], "quorum_leader_name": "a", "monmap": {"epoch": 8, "mons": [{"rank": 0, "name": "a"}, {"rank": 1, "name": "b"}, {"rank": 2, "name": "c"}]}}
 expect:
-  finds: [{code: NODE007, severity: warning, says: [calico-node on node birch-w2]}, {code: MON004}]
+  finds: [{code: NODE007, severity: warning, says: ['rollout undo daemonset calico-node', calico-node on node birch-w2]}, {code: MON004}]
   roots: [NODE007]
   silent: [MON001, NODE001]
   below: {MON004: NODE007, MON002: NODE007}

@@ -1,0 +1,52 @@
+//! A node whose runtime finds no network although the agent of the CNI runs there: the files between them are at fault.
+
+use super::cni_not_ready::AGENTS;
+use super::node_not_ready::restart_runtime;
+use crate::check::{Evidence, Finding, Remedy};
+use crate::checks::net::{last_words, multus_pods};
+use crate::facts::tables::NodeRow;
+use crate::facts::{Facts, Gap, Settled, both};
+use crate::objects::kube::DaemonSet;
+use crate::products::{kube_ovn, multus};
+use crate::say;
+
+/// The finding with what follows from an agent that runs; as it is if none is seen to run.
+pub(super) fn despite_agent(facts: &Facts<'_>, node: &NodeRow, finding: Finding) -> Result<Finding, Gap> {
+    let is_agent =
+        |set: &&DaemonSet| set.metadata.name == kube_ovn::CNI || AGENTS.contains(&set.metadata.name.as_str());
+    let sets = facts.daemon_sets()?.iter().filter(is_agent);
+    let tables = facts.each(sets, |facts, set| facts.pods_where(&set.metadata.namespace, &set.pod_labels()));
+    let (tables, of_multus) = both(tables, multus_pods(facts).settled())?;
+    let agents = tables.seen.iter().flat_map(|(_, rows)| rows.iter()).filter(|row| row.node == node.name);
+    let agents: Vec<_> = agents.collect();
+    let (Some(agent), Ok(of_multus)) = (agents.first(), of_multus) else { return Ok(finding) };
+    let of_multus = of_multus.into_iter().find(|row| row.node == node.name);
+    if !tables.blind.is_empty() || !agents.iter().chain(&of_multus).all(|row| row.is_well()) {
+        return Ok(finding);
+    }
+    let mut evidence = vec![Evidence::pod_row(agent, &agent.ns)];
+    // Multus writes the file whose name comes first, and only that one counts.
+    let (writer, file) = match of_multus {
+        Some(row) => {
+            if let Ok(pod) = facts.pod(&row.ns, &row.name).settled()? {
+                evidence.extend(last_words(facts, pod, multus::container(pod), &["[error]"])?);
+            }
+            (row, say!("the file 00-multus.conf of Multus"))
+        }
+        None => (*agent, say!("the configuration that it writes")),
+    };
+    let summary = say!(
+        "network plugin of node {} is not ready although {} runs there, so no pod can start; probably {} is missing, empty or broken",
+        node.name,
+        agent.name,
+        file
+    );
+    let remedy = Remedy::proved(say!(
+        "delete the pod {}: the new one writes the file again, and the node gets Ready by itself. If it does not, see whether the container runtime reads another folder than the pod writes to, or a broken file there comes first by name",
+        writer.name
+    ))
+    .command(format!("kubectl -n {} delete pod {}", writer.ns, writer.name))
+    .command(format!("ls -l /etc/cni/net.d  # on {}", node.name))
+    .later("if the files are right and the node stays NotReady", &restart_runtime(node));
+    Ok(Finding { summary, remedy, ..finding }.evidence(evidence))
+}
