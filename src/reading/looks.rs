@@ -81,7 +81,8 @@ fn acts_on_output(command: &str) -> bool {
 }
 
 fn looks_first(command: &str) -> bool {
-    let words: Vec<&str> = command.split_whitespace().collect();
+    // What is only asked for an argument does not count.
+    let words: Vec<&str> = command.split("$(").next().unwrap_or_default().split_whitespace().collect();
     if let Some(at) = words.iter().position(|word| ["ceph", "rbd", "rados", "radosgw-admin"].contains(word)) {
         return words[at..].iter().any(|word| OF_CEPH.contains(word))
             && !words[at..].iter().any(|word| ACTS_OF_CEPH.contains(word));
@@ -93,7 +94,7 @@ fn looks_first(command: &str) -> bool {
             .iter()
             .any(|word| ["show", "list", "get"].contains(word) || word.ends_with("/status") || word.ends_with("/show")),
         Some(program) if LOOKERS.contains(program) => {
-            !inner.contains(&"set") && !inner.contains(&"add") && !inner.contains(&"del")
+            !inner.iter().any(|word| ["set", "add", "del", "makestep"].contains(word))
         }
         Some(&"kubectl" | &"helm") => words.iter().any(|word| LOOKS.contains(word)),
         Some(_) => false,
@@ -122,6 +123,8 @@ mod tests {
             (&["curl -sSf https://example.org/crds.yaml | kubectl apply -f -"], false),
             (&["kubectl get pods -o name | xargs kubectl describe | grep Node"], true),
             (&["# later: kubectl -n a delete pod b"], true),
+            (&["kubectl scale deploy a --replicas=$(kubectl get nodes -o name | grep -c .)"], false),
+            (&["chronyc makestep  # on a"], false),
             (&[], true),
         ] {
             let remedy = commands.iter().fold(Remedy::guided(say!("x")), |remedy, run| remedy.command(*run));
