@@ -145,6 +145,16 @@ fn tool_command(cluster: &Cluster, words: &str) -> String {
     format!("kubectl -n {operator_ns} exec deploy/rook-ceph-operator -- {words} --conf=/var/lib/rook/{ns}/{ns}.config")
 }
 
+/// A command that merges these fields into the specification of the CephCluster.
+pub(crate) fn patch_cluster(cluster: &Cluster, spec: &str) -> String {
+    format!(r#"kubectl -n {} patch cephcluster {} --type merge -p '{{"spec":{{{spec}}}}}'"#, cluster.ns, cluster.name)
+}
+
+/// The operator looks for new disks, and at where the monitors are, when it starts.
+pub(crate) fn restart_operator(cluster: &Cluster) -> String {
+    format!("kubectl -n {} rollout restart deployment rook-ceph-operator", cluster.operator_ns)
+}
+
 /// A cluster this young is still being made.
 pub(crate) fn is_new(cluster: &CephCluster, now: Timestamp) -> bool {
     let created = cluster.metadata.creation_timestamp;

@@ -1,5 +1,6 @@
 //! OSDs.
 
+mod changed_chunks;
 mod claimed_device;
 mod coarse_pool;
 mod crash_reasons;
@@ -35,7 +36,7 @@ mod own_fsid;
 mod prepare_hangs;
 mod prepare_jobs;
 pub(crate) mod prepare_log;
-mod shared_ports;
+pub(crate) mod shared_ports;
 pub mod storage_selection_empty;
 mod template_diff;
 mod unanswered;

@@ -11,6 +11,7 @@ use crate::objects::kube::{ConfigMap, StorageClass};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
 use crate::say;
+use crate::shell::quoted;
 
 check! {
     /// # What it looks at
@@ -77,7 +78,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let why = why(&waiting, answers.as_deref());
         groups.entry((name, why.english())).or_insert_with(|| (why, Vec::new())).1.push(waiting);
     }
-    let cure = |group: &[Waiting<'_>]| group.first().map(|waiting| cure(waiting, answers.as_deref()));
+    let cure = |group: &[Waiting<'_>]| group.first().map(|waiting| cure(waiting, answers.as_deref(), stores));
     let findings = groups.values().filter_map(|(why, group)| finding(home, why, cure(group)?, group));
     Ok(Answered::judged(findings.collect()))
 }
@@ -130,25 +131,48 @@ fn why(waiting: &Waiting<'_>, answers: Option<&str>) -> Text {
 }
 
 /// What gives the claim its bucket, as far as the objects tell.
-fn cure(waiting: &Waiting<'_>, answers: Option<&str>) -> Remedy {
+fn cure(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) -> Remedy {
     let name = &waiting.claim.spec.storage_class_name;
+    let stores = stores.iter().take(3).map(|store| &store.metadata);
     let Some(class) = waiting.class else {
-        return Remedy::proved(say!("create StorageClass {}, or recreate the OBC with one that exists", name));
+        let remedy = Remedy::proved(say!("create StorageClass {}, or recreate the OBC with one that exists", name));
+        let Some(provisioner) = answers else { return remedy };
+        return stores.fold(remedy, |remedy, store| {
+            let class = serde_json::json!({
+                "apiVersion": "storage.k8s.io/v1",
+                "kind": "StorageClass",
+                "metadata": {"name": name},
+                "provisioner": provisioner,
+                "reclaimPolicy": "Retain",
+                "parameters": {"objectStoreName": store.name, "objectStoreNamespace": store.namespace},
+            });
+            let create = format!("echo {} | kubectl create -f -", quoted(&class.to_string()));
+            remedy.later(&format!("for buckets in {}", store.name), &create)
+        });
+    };
+    let recreate = |field: &str, value: &str| {
+        let change = quoted(&format!("{field} = {}", serde_json::Value::from(value)));
+        format!("kubectl get storageclass {} -o json | jq {change} | kubectl replace --force -f -", quoted(name))
     };
     let store = class.parameters.get("objectStoreName").map_or("", String::as_str);
     if waiting.store.is_none() && !class.parameters.contains_key("endpoint") {
-        return Remedy::proved(say!(
+        let remedy = Remedy::proved(say!(
             "make the CephObjectStore {}, or recreate StorageClass {} with the name of one that exists",
             format!("{store:?}"),
             name
         ));
+        return stores.fold(remedy, |remedy, store| {
+            remedy
+                .later(&format!("for buckets in {}", store.name), &recreate(".parameters.objectStoreName", &store.name))
+        });
     }
     match answers.filter(|answers| *answers != class.provisioner) {
         Some(answers) => Remedy::proved(say!(
             "recreate StorageClass {} with provisioner {} (this field cannot be changed), then recreate the waiting OBCs",
             name,
             answers
-        )),
+        ))
+        .later("unless another operator serves this class", &recreate(".provisioner", answers)),
         None => Remedy::open(say!("remove the cause; the operator tries again by itself")),
     }
 }
@@ -160,7 +184,7 @@ fn finding(home: &str, why: &Text, cure: Remedy, group: &[Waiting<'_>]) -> Optio
     let (ns, name, class) = (&first.namespace, &first.name, &group.first()?.claim.spec.storage_class_name);
     let remedy = cure
         .command(format!("kubectl -n {ns} describe obc {name}"))
-        .command(format!("kubectl get storageclass {} -o yaml", crate::shell::quoted(class)))
+        .command(format!("kubectl get storageclass {} -o yaml", quoted(class)))
         .command(format!("kubectl -n {home} logs deploy/{OPERATOR} --tail=2000 | grep 'error syncing'"));
     let phase = &group.first()?.claim.status.phase;
     let phase = if phase.is_empty() { "none: nobody works on it" } else { phase };

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::check::{Remedy, Text};
 use crate::lang::listed;
 use crate::objects::ceph::{OsdTree, Pool};
+use crate::objects::kube::Meta;
 use crate::objects::rook::CephCluster;
 use crate::say;
 
@@ -39,5 +40,8 @@ pub(super) fn crowded(
             listed(sets.iter().map(|set| set.name.as_str()))
         ))
     });
-    Some((summary, spread))
+    let edit = |remedy: Remedy, meta: &Meta| {
+        remedy.command(format!("kubectl -n {} edit cephcluster {}", meta.namespace, meta.name))
+    };
+    Some((summary, spread.zip(object).map(|(remedy, object)| edit(remedy, &object.metadata))))
 }

@@ -121,6 +121,7 @@ fn absent(facts: &Facts<'_>, server: &Nfs) -> Result<Finding, Gap> {
     let remedy =
         Remedy::guided(say!("see whether its Deployment is scaled to 0, and what the operator says of the CephNFS"))
             .command(format!("kubectl -n {ns} get deployment {deployment}"))
+            .later("if it is scaled to 0", &format!("kubectl -n {ns} scale deployment {deployment} --replicas=1"))
             .command(format!("kubectl -n {ns} describe cephnfs {name}"));
     let count = Evidence::field(&object, "pods app=rook-ceph-nfs", format!("none of {}", server.spec.server.active));
     Ok(Finding::critical(object.clone(), summary, remedy)

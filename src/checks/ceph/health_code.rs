@@ -105,6 +105,10 @@ fn finding(
         Some(known) => {
             let mut words = named_by(facts, &ObjectRef::cluster(cluster));
             words.extend(known.says.find(&format!("{code}: {message}")).into_iter().flat_map(|(_, said)| said));
+            // Commands are for the first daemon of each kind that is named.
+            for (kind, id) in check.details().flat_map(daemons) {
+                words.entry(kind.to_owned()).or_insert_with(|| id.to_owned());
+            }
             cure_by(&known.cure, &known.run, &words)
         }
         None => Remedy::advice(say!("see what Ceph's documentation says about {}", code))

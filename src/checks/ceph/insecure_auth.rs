@@ -1,4 +1,4 @@
-use super::{ceph_command, raised, toned};
+use super::{ceph_command, patch_cluster, raised, toned};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::csi::{Version, rook_version};
@@ -112,7 +112,7 @@ fn rotate(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) 
     let keys = format!(
         r#""security":{{"cephx":{{"daemon":{{"keyRotationPolicy":"KeyGeneration","keyGeneration":{next}}}}}}}"#
     );
-    Ok(Remedy::proved(summary).command(patch(cluster, &keys)))
+    Ok(Remedy::proved(summary).command(patch_cluster(cluster, &keys)))
 }
 
 /// What a kernel cannot read must not be given to CSI: mounts would fail.
@@ -138,7 +138,7 @@ fn renew_clients(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCh
         return Ok(remedy.command(ceph_command(cluster, "health mute AUTH_INSECURE_CLIENT_KEY_TYPE 4w")));
     }
     let mutes = codes.iter().map(|(code, _)| format!(r#""{code}":{{"policy":"mute"}}"#)).collect::<Vec<_>>().join(",");
-    Ok(remedy.command(patch(cluster, &format!(r#""healthCheck":{{"muteHealthWarning":{{{mutes}}}}}"#))))
+    Ok(remedy.command(patch_cluster(cluster, &format!(r#""healthCheck":{{"muteHealthWarning":{{{mutes}}}}}"#))))
 }
 
 /// Kernel clients read AES256K from here on.
@@ -153,10 +153,6 @@ fn knows_the_cipher(version: Version) -> bool {
 fn next_generation(cluster: &CephCluster) -> u32 {
     let of_daemons = cluster.status.cephx.iter().filter(|(kind, _)| !["csi", "rbdMirrorPeer"].contains(&kind.as_str()));
     of_daemons.map(|(_, key)| key.key_generation).max().unwrap_or_default().max(1).saturating_add(1)
-}
-
-fn patch(cluster: &Cluster, spec: &str) -> String {
-    format!(r#"kubectl -n {} patch cephcluster {} --type merge -p '{{"spec":{{{spec}}}}}'"#, cluster.ns, cluster.name)
 }
 
 fn global_id(cluster: &Cluster, health: &Health) -> Option<Finding> {

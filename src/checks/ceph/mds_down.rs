@@ -164,7 +164,20 @@ fn finding(
             .command(format!("kubectl -n {ns} describe pod {}", row.name)),
         None if failed => Remedy::proved(say!("let the MDS join again once the work is over"))
             .command(ceph_command(cluster, &format!("fs set {} joinable true", quoted(fs)))),
-        None => Remedy::guided(say!("see which rank has no MDS, and the log of the MDS that held it"))
+        None => trouble
+            .laggy
+            .iter()
+            .filter_map(|laggy| super::daemons(laggy).next())
+            .fold(
+                Remedy::guided(say!("see which rank has no MDS, and the log of the MDS that held it")),
+                |remedy, (_, mds)| {
+                    let restart = format!(
+                        "kubectl -n {ns} rollout restart deployment {}",
+                        quoted(&format!("rook-ceph-mds-{mds}"))
+                    );
+                    remedy.later("if it hangs, and does not replay its journal", &restart)
+                },
+            )
             .command(ceph_command(cluster, "fs dump"))
             .command(format!("kubectl -n {ns} get pods -l app=rook-ceph-mds -o wide")),
     };

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::ceph_command;
+use super::{ceph_command, patch_cluster};
 use crate::check::{Evidence, Remedy, Text};
 use crate::checks::img::{running, tag};
 use crate::facts::Cluster;
@@ -46,6 +46,7 @@ pub(super) fn refused(
 fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&CephCluster>) -> (Text, Remedy) {
     let map = &entry.mdsmap;
     let fs = quoted(&map.fs_name);
+    let image = |image: &str| patch_cluster(cluster, &format!(r#""cephVersion":{{"image":"{image}"}}"#));
     let lacking = |mds: &Mds| missing(&map.compat.incompat, &mds.compat.incompat);
     let foreign = |mds: &Mds| mds.join_fscid > 0 && mds.join_fscid != entry.id;
     let refuses_others = map.flags_state.get("refuse_standby_for_another_fs") == Some(&Value::Bool(true));
@@ -54,14 +55,17 @@ fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&
         let remedy = Remedy::proved(say!(
             "run the MDS with the Ceph release that served the filesystem before, or a later one: set spec.cephVersion.image of the CephCluster"
         ));
-        return (why, remedy.command(ceph_command(cluster, "versions")));
+        return (
+            why,
+            remedy.later("with the image of before", &image("<image>")).command(ceph_command(cluster, "versions")),
+        );
     }
     if map.ranks.is_empty() && object.is_some_and(has_no_mds_for_new) {
         let why = say!("Ceph 16.2.6 finds every MDS incompatible with a filesystem that is new");
         let remedy = Remedy::proved(say!(
             "set spec.cephVersion.image of the CephCluster to the mended image quay.io/ceph/ceph:v16.2.6-20210918, or to 16.2.7 or later; the operator then replaces the daemons, and an MDS becomes active by itself"
         ));
-        return (why, remedy.command(ceph_command(cluster, "versions")));
+        return (why, remedy.later("if the nodes pull from quay.io", &image("quay.io/ceph/ceph:v16.2.6-20210918")));
     }
     if refuses_others && standbys.iter().all(foreign) {
         let why = say!("they belong to another filesystem (mds_join_fs), and this one refuses them");

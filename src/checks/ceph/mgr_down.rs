@@ -83,9 +83,13 @@ fn summary(status: Option<&Status>, rows: &[PodRow], none_well: bool) -> Text {
 
 fn remedy(ns: &str, lost: &[&PodRow]) -> Remedy {
     match lost.first() {
-        Some(row) => Remedy::guided(say!("bring a mgr pod up: its events and log say what is missing"))
-            .command(format!("kubectl -n {ns} describe pod {}", row.name))
-            .command(format!("kubectl -n {ns} logs {} -c mgr --tail=50", row.name)),
+        Some(row) => {
+            let remedy = Remedy::guided(say!("bring a mgr pod up: its events and log say what is missing"))
+                .command(format!("kubectl -n {ns} describe pod {}", row.name))
+                .command(format!("kubectl -n {ns} logs {} -c mgr --tail=50", row.name));
+            let delete = format!("kubectl -n {ns} delete pod {}", row.name);
+            if row.status == "Running" { remedy.later("if it hangs", &delete) } else { remedy }
+        }
         None => Remedy::guided(say!("see what holds the operator; it deploys the mgr once the monitors have a quorum"))
             .command(format!("kubectl -n {ns} get pods -l app=rook-ceph-mgr"))
             .command(format!("kubectl -n {ns} get cephcluster -o yaml")),

@@ -2,7 +2,8 @@
 
 use super::ceph_command;
 use crate::check::{Finding, Place, Remedy};
-use crate::facts::Cluster;
+use crate::checks::osd::shared_ports;
+use crate::facts::{Cluster, Facts, Gap};
 use crate::objects::ceph::{HealthCheck, Status};
 use crate::say;
 
@@ -18,9 +19,34 @@ fn common_primary(code: &HealthCheck) -> Option<i64> {
     primaries.iter().all(|osd| *osd == primaries[0]).then(|| primaries[0])
 }
 
-pub(super) fn explain(cluster: &Cluster, code: &HealthCheck, status: &Status, finding: Finding) -> Finding {
+pub(super) fn explain(
+    facts: &Facts<'_>,
+    code: &HealthCheck,
+    status: &Status,
+    finding: Finding,
+) -> Result<Finding, Gap> {
     let map = &status.osdmap;
-    let Some(osd) = common_primary(code).filter(|_| map.num_osds == map.num_up_osds) else { return finding };
+    if map.num_osds != map.num_up_osds || !code.details().any(|detail| detail.contains(" is stuck peering ")) {
+        return Ok(finding);
+    }
+    let cluster = facts.cluster()?;
+    let finding = match common_primary(code) {
+        Some(osd) => of_one(cluster, osd, finding),
+        None => Finding { remedy: of_several(cluster), ..finding },
+    };
+    // The nodes of an external cluster are others.
+    if cluster.external { Ok(finding) } else { shared_ports::explain(facts, finding) }
+}
+
+fn of_several(cluster: &Cluster) -> Remedy {
+    Remedy::guided(say!(
+        "all OSDs are up, so see which of them the groups wait for. If it is one, mark it down: it is up again in seconds and peers anew. If there are several, repair the network between them (ports 6800 to 7568, MTU). Never mark an OSD lost or set min_size 1 instead"
+    ))
+    .command(ceph_command(cluster, "osd blocked-by"))
+    .later("if one OSD blocks them", &ceph_command(cluster, "osd down <id>"))
+}
+
+fn of_one(cluster: &Cluster, osd: i64, finding: Finding) -> Finding {
     let ns = &cluster.ns;
     let summary = say!("{}. All of these wait for osd.{}, which is up and does not answer", finding.summary, osd);
     let remedy = Remedy::proved(say!(

@@ -119,6 +119,8 @@ fn inconsistent(
     let lists: Result<Vec<String>, Gap> =
         groups.iter().take(3).map(|group| data_command(facts, &list(group))).collect();
     let remedy = lists?.into_iter().fold(remedy, Remedy::command);
+    let repair = format!("pg repair {}", groups.first().map_or_else(|| "<pg>".to_owned(), ToString::to_string));
+    let remedy = remedy.later("only if a single OSD has bad copies", &ceph_command(cluster, &repair));
     let summary = say!("copies of objects in {} differ or cannot be read: {}", names, told(&codes));
     Ok(finding(cluster, "inconsistent", summary, remedy, &codes).at(pools))
 }

@@ -51,6 +51,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let remedy = if recovers {
         Remedy::advice(say!("wait for recovery, and take no more OSDs down until the placement groups are clean"))
+    } else if status.osdmap.num_up_osds == status.osdmap.num_osds {
+        Remedy::advice(say!(
+            "all OSDs are up, so compare the rule and the size of these pools with the OSDs that are in: where a copy has no place, add OSDs there or take those in that are out. Take no OSD down until the placement groups are clean"
+        ))
+        .command(ceph_command(cluster, "osd df tree"))
+        .command(ceph_command(cluster, "osd crush rule dump"))
     } else {
         Remedy::advice(say!(
             "bring the OSDs back that are down, and take no more down until the placement groups are clean"

@@ -10,6 +10,9 @@ check! {
     /// The health code PG_AVAILABILITY: placement groups that are inactive, down, stale, unknown or incomplete,
     /// by pool. Groups that only peer, as they do for seconds after every change, are a warning.
     ///
+    /// Where groups are stuck peering although all OSDs are up, it looks for one OSD that leads them all, and for a kernel
+    /// that is known to cause this.
+    ///
     /// # Why it matters
     /// Reads and writes to these placement groups hang, and with them every volume and file on the pool, until
     /// enough OSDs of each group are up. Without an active mgr the states that Ceph shows are old, and the
@@ -25,7 +28,7 @@ check! {
     /// # References
     /// Ceph: health code PG_AVAILABILITY, "Troubleshooting PGs".
     "CEPH003" "pgs-unavailable" Ceph,
-    needs: [CephHealth, CephStatus, Pools, OsdDump, OsdTree, CrushRules],
+    needs: [CephHealth, CephStatus, Pools, OsdDump, OsdTree, CrushRules, Nodes],
     breaks: Data,
 }
 
@@ -51,7 +54,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         .evidence(code.details().take(4).map(|detail| Evidence::ceph("health detail", detail)))
         .evidence([states(status)]);
     let finding = one_host::explain(facts, &pools, all, finding)?;
-    let finding = peering_hangs::explain(cluster, code, status, finding);
+    let finding = peering_hangs::explain(facts, code, status, finding)?;
     Ok(Answered::judged(vec![mgr_unheard::explain(facts, status, finding)?]).blind(blind))
 }
 

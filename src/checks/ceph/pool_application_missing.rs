@@ -60,7 +60,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// The code with no detail that could be read.
 fn unnamed(cluster: &Cluster, code: &HealthCheck, severity: Severity) -> Finding {
     let remedy = Remedy::proved(say!("find the pools without an application, and who uses them"))
-        .command(ceph_command(cluster, "osd pool ls detail"));
+        .command(ceph_command(cluster, "osd pool ls detail"))
+        .later("for each of them", &ceph_command(cluster, "osd pool application enable <pool> <application>"));
     let summary = say!("{}, and Ceph does not name them", code.summary.message);
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
         .evidence([Evidence::ceph("health detail", &code.summary.message)])
@@ -95,7 +96,8 @@ fn finding(
         [] => (
             say!("pool {} has no application, and nothing here says what it is for", pool),
             Remedy::proved(say!("find out who uses the pool, then enable rbd, cephfs, rgw or a name of your own"))
-                .command(ceph_command(cluster, &format!("osd pool application get {}", quoted(pool)))),
+                .later("if it holds block images", &enable("rbd"))
+                .later("otherwise", &enable("<application>")),
         ),
         several => (
             say!(
@@ -103,8 +105,10 @@ fn finding(
                 pool,
                 listed(several.iter().map(|(application, _)| application))
             ),
-            Remedy::proved(say!("decide which application the pool belongs to; a pool should serve one"))
-                .command(ceph_command(cluster, &format!("osd pool application get {}", quoted(pool)))),
+            several.iter().fold(
+                Remedy::proved(say!("decide which application the pool belongs to; a pool should serve one")),
+                |remedy, (application, _)| remedy.later("one of these", &enable(&quoted(application))),
+            ),
         ),
     };
     let proofs = all.iter().flat_map(|(application, by)| by.iter().map(move |by| format!("{by}: {application}")));

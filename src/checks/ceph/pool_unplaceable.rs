@@ -1,6 +1,7 @@
 use std::collections::BTreeSet;
 
 use super::crowded::{buckets, crowded};
+use super::pool_users::users;
 use super::{ceph_command, is_being_made, raised};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
@@ -37,7 +38,7 @@ check! {
     /// # References
     /// Ceph: health codes PG_DEGRADED, TOO_FEW_OSDS; "CRUSH Maps". Rook: CRDs/Block-Storage, `failureDomain`.
     "CEPH006" "pool-unplaceable" Ceph,
-    needs: [Discovery, CephClusters, Nodes, CephHealth, CephVersions, Pools, CrushRules, OsdTree],
+    needs: [Discovery, CephClusters, Nodes, CephHealth, CephVersions, Pools, CrushRules, OsdTree, Objects],
     breaks: Placeable,
 }
 
@@ -81,7 +82,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         if let Some((rule, room)) = room.filter(|(_, room)| room.copies < pool.size) {
             let finding = match other_class(rule, tree, &room) {
                 Some(other) => of_other_class(cluster, pool, rule, &other),
-                None => unplaceable(cluster, pool, rule, &room, tree, object.as_ref().ok().copied()),
+                None => {
+                    let found = unplaceable(cluster, pool, rule, &room, tree, object.as_ref().ok().copied());
+                    with_fewer_copies(facts, pool, room.copies, found)?
+                }
             };
             let mut finding = finding.at(places_left(nodes, tree, &room));
             finding.severity = if is_muted { Severity::Info } else { finding.severity };
@@ -307,6 +311,24 @@ fn unplaceable(
             format!("{count} buckets of kind {domain} have OSDs for it{named}"),
         ],
     )
+}
+
+/// With the command that asks for as many copies as there is room for. A single one is never offered.
+fn with_fewer_copies(facts: &Facts<'_>, pool: &Pool, copies: usize, finding: Finding) -> Result<Finding, Gap> {
+    if copies < 2 || !pool.erasure_code_profile.is_empty() {
+        return Ok(finding);
+    }
+    let (cluster, mut unseen) = (facts.cluster()?, Vec::new());
+    let command = match users(facts, &mut unseen)?.owner(&pool.pool_name) {
+        Some(owner) => owner.set(&cluster.ns, "replicated/size", copies),
+        None if unseen.is_empty() => {
+            ceph_command(cluster, &format!("osd pool set {} size {copies}", quoted(&pool.pool_name)))
+        }
+        // An owner that was not seen would write its own size back.
+        None => return Ok(finding),
+    };
+    let remedy = finding.remedy.clone().later(&format!("if {copies} copies are enough"), &command);
+    Ok(Finding { remedy, ..finding })
 }
 
 /// The pool stops with the first OSD that does.

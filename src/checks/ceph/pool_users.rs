@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, known};
+use crate::facts::{Facts, Gap, Kind, Select, Settled, Unknown, both, kinds, known};
 use crate::objects::kube::StorageClass;
 use crate::objects::rook::{BlockPool, Filesystem, ObjectStore};
 
@@ -35,7 +35,42 @@ pub(crate) fn users<'s>(facts: &Facts<'s>, blind: &mut Vec<Unknown>) -> Result<U
     })
 }
 
-impl Users<'_> {
+/// The resource from which the operator writes the settings of a pool.
+pub(crate) struct Owner<'s> {
+    pub kind: Kind,
+    pub name: &'s str,
+    /// The JSON pointer to the pool within it.
+    pub path: String,
+}
+
+impl Owner<'_> {
+    /// The command that sets a number of the pool: `replicated/size`.
+    pub fn set(&self, ns: &str, field: &str, value: usize) -> String {
+        let patch = format!(r#"[{{"op":"replace","path":"{}/{field}","value":{value}}}]"#, self.path);
+        format!("kubectl -n {ns} patch {} {} --type json -p '{patch}'", self.kind.kind.to_lowercase(), self.name)
+    }
+}
+
+impl<'s> Users<'s> {
+    pub fn owner(&self, pool: &str) -> Option<Owner<'s>> {
+        let block = self.block_pools.iter().find(|block| pool_name(block) == pool);
+        let block = block.map(|it| Owner { kind: kinds::BLOCK_POOL, name: &it.metadata.name, path: "/spec".into() });
+        let of_filesystem = |fs: &'s Filesystem| {
+            let (_, path) = pools_of(fs).find(|(name, _)| name == pool)?;
+            Some(Owner { kind: kinds::FILESYSTEM, name: &fs.metadata.name, path })
+        };
+        let of_store = |store: &'s ObjectStore| {
+            let part = pool.strip_prefix(&store.metadata.name)?.strip_prefix(".rgw.")?;
+            let path = if part == "buckets.data" { "/spec/dataPool" } else { "/spec/metadataPool" };
+            // In a multisite the zone has the pools.
+            let owner = Owner { kind: kinds::OBJECT_STORE, name: &store.metadata.name, path: path.into() };
+            store.spec.zone.name.is_empty().then_some(owner)
+        };
+        block
+            .or_else(|| self.filesystems.iter().find_map(of_filesystem))
+            .or_else(|| self.stores.iter().find_map(of_store))
+    }
+
     /// Every application that something proves, and what does.
     pub fn of(&self, pool: &str, ns: &str) -> BTreeMap<String, Vec<String>> {
         let mut proofs: BTreeMap<String, Vec<String>> = BTreeMap::new();
@@ -62,7 +97,7 @@ impl Users<'_> {
             };
             prove(application, format!("CephBlockPool {}", block.metadata.name));
         }
-        for fs in self.filesystems.iter().filter(|fs| pools_of(fs).any(|name| name == pool)) {
+        for fs in self.filesystems.iter().filter(|fs| pools_of(fs).any(|(name, _)| name == pool)) {
             prove("cephfs", format!("CephFilesystem {}", fs.metadata.name));
         }
         for store in self.stores.iter().map(|store| &store.metadata.name) {
@@ -85,15 +120,18 @@ const OWN_POOLS: &[(&str, &str, &str)] = &[
     (".rgw.root", "rgw", "radosgw"),
 ];
 
-/// The pools that Rook makes for a filesystem: a data pool without a name has its number.
-fn pools_of(fs: &Filesystem) -> impl Iterator<Item = String> {
+/// The pools that Rook makes for a filesystem, and where each stands in it: a data pool without a name has its number.
+fn pools_of(fs: &Filesystem) -> impl Iterator<Item = (String, String)> {
     let name = &fs.metadata.name;
-    let data = fs.spec.data_pools.iter().enumerate().flat_map(move |(at, pool)| match pool.name.as_str() {
-        "" => vec![format!("{name}-data{at}")],
-        // With preservePoolNames the name stands alone.
-        given => vec![format!("{name}-{given}"), given.to_owned()],
+    let data = fs.spec.data_pools.iter().enumerate().flat_map(move |(at, pool)| {
+        let names = match pool.name.as_str() {
+            "" => vec![format!("{name}-data{at}")],
+            // With preservePoolNames the name stands alone.
+            given => vec![format!("{name}-{given}"), given.to_owned()],
+        };
+        names.into_iter().map(move |name| (name, format!("/spec/dataPools/{at}")))
     });
-    data.chain([format!("{name}-metadata")])
+    data.chain([(format!("{name}-metadata"), "/spec/metadataPool".to_owned())])
 }
 
 fn pool_name(block: &BlockPool) -> &str {

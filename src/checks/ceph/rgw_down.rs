@@ -119,11 +119,16 @@ fn absent(facts: &Facts<'_>, store: &ObjectStore) -> Result<Finding, Gap> {
         let summary =
             say!("object store {} has no gateway: its zone {} does not exist as a CephObjectZone", name, zone);
         let remedy = Remedy::guided(say!("create the CephObjectZone {}, or name the right one in spec.zone", zone));
+        let other = r#"--type merge -p '{"spec":{"zone":{"name":"<zone>"}}}'"#;
+        let remedy =
+            remedy.later("if the name is wrong", &format!("kubectl -n {ns} patch cephobjectstore {name} {other}"));
         (summary, remedy.command(format!("kubectl -n {ns} get cephobjectzones,cephobjectzonegroups,cephobjectrealms")))
     } else {
         let summary = say!("object store {} has no gateway: there is no RGW pod", name);
         let remedy =
             Remedy::guided(say!("see whether its Deployment is scaled to 0, and what the operator says of the store"));
+        let remedy = remedy
+            .later("if it is scaled to 0", &format!("kubectl -n {ns} scale deployment {deployment} --replicas=1"));
         (summary, remedy.command(format!("kubectl -n {ns} get deployment {deployment}")))
     };
     let phase = if store.status.phase.is_empty() { "none" } else { store.status.phase.as_str() };

@@ -4,15 +4,16 @@ use jiff::SignedDuration;
 
 use super::crash_reasons::reason;
 use super::memory_target::{Starved, starved};
-use super::{deployment, drains_held, lost_encryption, memory_target, names};
+use super::{changed_chunks, deployment, drains_held, lost_encryption, memory_target, names};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Text};
-use crate::checks::ceph::ceph_command;
+use crate::checks::ceph::{ceph_command, patch_cluster, restart_operator};
+use crate::checks::known::cure_of;
 use crate::checks::node::{daemon_of, probes};
 use crate::checks::opr::older;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled};
-use crate::knowledge::{Failure, Step};
+use crate::knowledge::{Failure, Step, Words};
 use crate::objects::kube::{ContainerStatus, Event, Pod};
 use crate::say;
 
@@ -21,6 +22,9 @@ check! {
     /// OSD pods of which a container ends again and again: `osd` itself, or one of the init containers before it
     /// (`activate`, `expand-bluefs`, `encryption-open`). The reason comes from the state of the container and from the
     /// log of the run that failed, or it is a probe for which the kubelet ended the container.
+    ///
+    /// Where an OSD ends in the code for erasure-coded pools, the chunks that the resource of each such pool asks for are
+    /// compared with the size of the pool in Ceph.
     ///
     /// # Why it matters
     /// An OSD that does not start is a copy of data that is missing, and after ten minutes Ceph begins to copy it
@@ -41,7 +45,7 @@ check! {
     /// Rook: "OSD pods are failing to start", "Ceph OSD Management", `pkg/operator/ceph/cluster/osd/spec.go`. Ceph:
     /// "Troubleshooting OSDs".
     "OSD006" "osd-crashing" Osd,
-    needs: [CephStatus, DisruptionBudgets, OsdPods, OsdTree, Objects, Logs, ClusterEvents],
+    needs: [Discovery, Pools, CephStatus, DisruptionBudgets, OsdPods, OsdTree, Objects, Logs, ClusterEvents],
     breaks: OsdRuns,
 }
 
@@ -57,6 +61,8 @@ struct Crash<'s> {
     line: Option<&'s LogLine>,
     /// The probe for which the kubelet ended it.
     probe: Option<&'s Event>,
+    /// Where it ended in the code for erasure-coded pools.
+    coding: Option<&'s LogLine>,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -76,7 +82,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let told = log.filter(|_| killed.is_none()).and_then(reason);
         let (reason, line) = (killed.or(told.map(|(reason, _)| reason)), told.map(|(_, line)| line));
         let probe = if reason.is_none() { probe(facts, row, status)? } else { None };
-        crashes.push(Crash { id, row, status, reason, line, probe });
+        let coding = log.filter(|_| reason.is_none() && probe.is_none()).and_then(changed_chunks::in_coding);
+        crashes.push(Crash { id, row, status, reason, line, probe, coding });
     }
     let crashing = together(crashes);
     let tree = if crashing.is_empty() { None } else { facts.osd_tree().settled()?.ok() };
@@ -89,6 +96,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let pod = |crash: &Crash<'_>| pods.seen.iter().find(|(row, _)| *row == crash.row).map(|(_, pod)| *pod);
         findings.push(match (destroyed, crashes.as_slice()) {
             (Some(id), _) => half_replaced(cluster, id, finding),
+            (None, [Crash { coding: Some(line), row, status, .. }]) => {
+                changed_chunks::explain(facts, Evidence::log(&row.ns, &row.name, &status.name, line), finding)?
+            }
             (None, [crash]) if let Some(pod) = pod(crash) => lost_encryption::explain(facts, crash.id, pod, finding)?,
             _ => finding,
         });
@@ -151,8 +161,8 @@ fn probe<'s>(facts: &Facts<'s>, row: &PodRow, status: &ContainerStatus) -> Resul
 
 /// OSDs that are ended before they have started. What they are busy with stands in their logs.
 fn ended_by_probe(cluster: &Cluster, who: Text, probe: &Event) -> (Text, Remedy) {
-    const LONGER: &str = r#"{"startupProbe":{"osd":{"probe":{"initialDelaySeconds":10,"periodSeconds":10,"timeoutSeconds":5,"failureThreshold":720}}}}"#;
-    const OFF: &str = r#"{"livenessProbe":{"osd":{"disabled":true}}}"#;
+    const LONGER: &str = r#""healthCheck":{"startupProbe":{"osd":{"probe":{"initialDelaySeconds":10,"periodSeconds":10,"timeoutSeconds":5,"failureThreshold":720}}}}"#;
+    const OFF: &str = r#""healthCheck":{"livenessProbe":{"osd":{"disabled":true}}}"#;
     let (name, remedy, setting) = if is_of_start(probe) {
         let remedy = say!(
             "Let the startup probe wait longer: with failureThreshold 720 an OSD has two hours for its start, as Rook 1.9.3 and later allow it. Do not delete its pod meanwhile, since it would begin again"
@@ -165,12 +175,11 @@ fn ended_by_probe(cluster: &Cluster, who: Text, probe: &Event) -> (Text, Remedy)
         ("liveness", remedy, OFF)
     };
     let summary = say!("{} does not start: the kubelet ends it again and again, as its {} probe fails", who, name);
-    let (ns, cluster) = (&cluster.ns, &cluster.name);
-    let patch = format!(
-        r#"kubectl -n {ns} patch cephcluster {cluster} --type merge -p '{{"spec":{{"healthCheck":{setting}}}}}'"#
-    );
+    // Its socket knows the command of the probe only when the OSD has opened its store.
+    let is_early = probe.message.contains("admin_socket: invalid command");
+    let summary = if is_early { say!("{} while it is still starting", summary) } else { summary };
     // What its log says of the reason knows better.
-    (summary, Remedy::guided(remedy).command(patch))
+    (summary, Remedy::guided(remedy).command(patch_cluster(cluster, setting)))
 }
 
 fn is_of_start(probe: &Event) -> bool {
@@ -188,11 +197,30 @@ fn half_replaced(cluster: &Cluster, id: i64, finding: Finding) -> Finding {
         "purge osd.{} once all PGs are active+clean, delete its Deployment, wipe the new or cleaned disk once more and restart the operator: it then makes a new OSD there",
         id
     ))
-    .command(ceph_command(cluster, &format!("osd purge {id} --yes-i-really-mean-it")))
-    .command(format!("kubectl -n {ns} delete deployment rook-ceph-osd-{id}"))
-    .command(format!("kubectl -n {} rollout restart deployment rook-ceph-operator", cluster.operator_ns));
+    .later("once all PGs are active+clean", &ceph_command(cluster, &format!("osd purge {id} --yes-i-really-mean-it")))
+    .later("when it is purged", &format!("kubectl -n {ns} delete deployment rook-ceph-osd-{id}"))
+    .later("when the disk is empty", &restart_operator(cluster));
     let seen = Evidence::ceph("osd tree", format!("osd.{id} destroyed"));
     Finding { summary, remedy, ..finding }.evidence([seen])
+}
+
+/// The cure of the reason, with its commands for each of the first OSDs.
+fn cure(cluster: &Cluster, reason: &'static Failure, crashes: &[Crash<'_>]) -> Remedy {
+    let mut remedy = Remedy::guided(reason.cure());
+    for crash in crashes.iter().take(4) {
+        let words = [
+            ("ns", &cluster.ns),
+            ("operator_ns", &cluster.operator_ns),
+            ("cluster", &cluster.name),
+            ("osd", &crash.id.to_string()),
+            ("node", &crash.row.node),
+        ];
+        let words: Words = words.into_iter().map(|(name, word)| (name.to_owned(), word.clone())).collect();
+        let mut commands = cure_of(reason, &words).commands;
+        commands.retain(|command| !remedy.commands.contains(command));
+        remedy.commands.extend(commands);
+    }
+    remedy
 }
 
 fn finding(cluster: &Cluster, crashes: &[Crash<'_>]) -> Option<Finding> {
@@ -206,18 +234,15 @@ fn finding(cluster: &Cluster, crashes: &[Crash<'_>]) -> Option<Finding> {
         None => say!("{} does not start: container {} ends with exit code {}", who.clone(), container, end.exit_code),
     };
     let remedy = match first.reason {
-        Some(reason) => reason.cure(),
-        None => say!("read the last lines of the log, which name the step that fails"),
+        Some(reason) => Remedy { is_proved: reason.alone, ..cure(cluster, reason, crashes) },
+        None => Remedy::guided(say!("read the last lines of the log, which name the step that fails")),
     };
-    let is_of_disk = first.reason.is_some_and(|reason| reason.alone);
-    let remedy = if is_of_disk { Remedy::proved(remedy) } else { Remedy::guided(remedy) };
     let (summary, remedy) = match first.probe {
         Some(probe) => ended_by_probe(cluster, who, probe),
         None => (summary, remedy),
     };
-    let remedy = remedy
-        .command(format!("kubectl -n {ns} logs deploy/rook-ceph-osd-{id} -c {container} --previous --tail=50"))
-        .command(format!("kubectl -n {ns} describe pod {}", first.row.name));
+    let remedy =
+        remedy.command(format!("kubectl -n {ns} logs deploy/rook-ceph-osd-{id} -c {container} --previous --tail=50"));
     let lines = crashes.iter().take(4).flat_map(|crash| {
         let (row, status) = (crash.row, crash.status);
         let line = crash.line.map(|line| Evidence::log(&row.ns, &row.name, &status.name, line));

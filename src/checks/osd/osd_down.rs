@@ -35,7 +35,7 @@ check! {
     /// # References
     /// Ceph: "Monitoring OSDs and PGs", health codes OSD_DOWN and OSD_HOST_DOWN. Rook: "Ceph OSD Management".
     "OSD007" "osd-down" Osd,
-    needs: [Discovery, CephClusters, Nodes, OsdPods, CephStatus, OsdTree, OsdDump, DaemonDeployments, Objects, Logs],
+    needs: [Discovery, CephClusters, Nodes, OsdPods, CephStatus, OsdTree, OsdDump, DaemonDeployments, NetworkAttachments, Objects, Logs],
     breaks: OsdHeard,
 }
 

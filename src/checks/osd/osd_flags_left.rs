@@ -141,6 +141,10 @@ fn whole_cluster(cluster: &Cluster, raised: &[&str], nodes: &[NodeRow]) -> Vec<F
             unset.dedup();
             if unset.is_empty() {
                 unset.push(ceph_command(cluster, "osd dump"));
+                unset.push(format!(
+                    "# for each flag that was set by hand: {}",
+                    ceph_command(cluster, "osd unset <flag>")
+                ));
             }
             let found = finding(severity, ObjectRef::cluster(cluster), summary, unset)
                 .detail(detail)

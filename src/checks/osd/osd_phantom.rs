@@ -3,19 +3,24 @@ use std::collections::BTreeSet;
 use super::half_made::half_made;
 use super::{by_osd, deployment, names, osd_of_deployment, own_fsid};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::{ceph_command, is_new, osds_of, toned};
 use crate::checks::img::is_rolling;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::objects::ceph::{HealthCheck, TreeNode};
 use crate::objects::kube::Deployment;
+use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::quoted;
 
 check! {
     /// # What it looks at
     /// The OSDs of `ceph osd tree` that are out, destroyed or outside of the CRUSH tree, and those that OSD_ORPHAN
     /// names, against the Deployments; and Deployments whose OSD Ceph does not know. An OSD that is still in is OSD005's.
+    ///
+    /// Where Ceph knows none of the OSDs that are deployed, nothing is left over: the monitors have most likely lost their
+    /// store, and the disks hold the only copy of the data.
     ///
     /// # Why it matters
     /// What is left of an OSD that was removed by halves takes part in the arithmetic: its weight counts for its host,
@@ -93,7 +98,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         told(cluster, Kind::Destroyed, &destroyed),
         told(cluster, Kind::Stopped, &stopped),
         orphans.map(|check| in_crush_alone(cluster, check, &orphaned)),
-        without_osd(cluster, &unknown.collect()),
+        if deployed.is_disjoint(&known) {
+            forgotten(cluster, object, &unknown.collect())
+        } else {
+            without_osd(cluster, &unknown.collect())
+        },
     ];
     Ok(Answered::judged(findings.into_iter().flatten().collect()).blind(blind))
 }
@@ -152,7 +161,7 @@ fn told(cluster: &Cluster, kind: Kind, osds: &[&TreeNode]) -> Option<Finding> {
             Severity::Warning,
             say!("{} has a number and never ran: the making of its disk was broken off", who),
             say!(
-                "purge it (ceph osd purge {} --yes-i-really-mean-it), as nothing was ever written to it. Then find the disk that was half made: the logs of the prepare jobs call it used, and no OSD runs on it. Wipe that disk and restart the operator, which makes a new OSD",
+                "purge it (ceph osd purge {} --yes-i-really-mean-it), as nothing was ever written to it. Then find the disk that was half made: the logs of the prepare jobs call it used, no OSD runs on it, and ceph-volume lists no other OSD on it. Wipe that disk and restart the operator, which makes a new OSD",
                 first.id
             ),
         ),
@@ -199,7 +208,11 @@ fn in_crush_alone(cluster: &Cluster, check: &HealthCheck, osds: &BTreeSet<i64>) 
             say!("take that OSD out of the CRUSH map (ceph osd crush rm), unless its Deployment is to come back"),
         ),
     };
-    let remedy = Remedy::proved(remedy).command(ceph_command(cluster, "osd tree"));
+    let remedy = osds.iter().fold(Remedy::proved(remedy), |remedy, osd| {
+        remedy
+            .later("unless its Deployment is to come back", &ceph_command(cluster, &format!("osd crush rm osd.{osd}")))
+    });
+    let remedy = remedy.command(ceph_command(cluster, "osd tree"));
     Finding::new(toned(check, Severity::Warning), object, summary, remedy)
         .also(osds.iter().skip(1).map(|osd| deployment(&cluster.ns, *osd)))
         .detail("OSD_ORPHAN")
@@ -209,19 +222,49 @@ fn in_crush_alone(cluster: &Cluster, check: &HealthCheck, osds: &BTreeSet<i64>) 
 }
 
 fn without_osd(cluster: &Cluster, osds: &BTreeSet<i64>) -> Option<Finding> {
-    let first = osds.first()?;
     let ns = &cluster.ns;
+    let deployments: Vec<String> = osds.iter().map(|osd| deployment(ns, *osd).name).collect();
     let summary = say!("{} has a Deployment and is not in Ceph's map", names(osds.iter().copied()));
     let remedy = Remedy::proved(say!(
-        "check in ceph osd tree that the OSD was purged, then delete its Deployment, which was left behind; the disk can then be wiped and used again"
+        "if somebody purged the OSD, delete its Deployment, which was left behind, and use the disk again only when all placement groups are active+clean. If nobody did, the monitors may run on an older store: then keep Deployment and disk, which may hold the only copy of some data"
     ))
-    .command(ceph_command(cluster, "osd tree"))
-    .command(format!("kubectl -n {ns} get deployment rook-ceph-osd-{first}"));
-    let object = deployment(ns, *first);
+    .later("if it was purged", &format!("kubectl -n {ns} delete deployment {}", deployments.join(" ")))
+    .command(ceph_command(cluster, "pg stat"));
+    unknown_to_ceph(cluster, Severity::Warning, osds, summary, remedy)
+}
+
+/// Nobody purges every OSD of a cluster and keeps it. Monitors that find no store make an empty one, with the same fsid and keys.
+fn forgotten(cluster: &Cluster, object: &CephCluster, osds: &BTreeSet<i64>) -> Option<Finding> {
+    let path = object.spec.all.get("dataDirHostPath").and_then(|path| path.as_str()).unwrap_or("/var/lib/rook");
+    let on_claims = object.spec.all.pointer("/mon/volumeClaimTemplate").is_some_and(|template| !template.is_null());
+    let summary = say!(
+        "Ceph knows none of the OSDs that have a Deployment ({}); inferred from that: the monitors have lost their store (in {}) and began with an empty one, and the data is still on the disks",
+        names(osds.iter().copied()),
+        if on_claims { say!("their PVCs") } else { say!("dataDirHostPath {}", path) }
+    );
+    let remedy = Remedy::proved(say!(
+        "leave the disks and the Deployments of the OSDs as they are. Find out why the store was lost: dataDirHostPath ({}), or the volumes of the monitors, must persist across a reboot, which on an immutable system has to be configured. Then put the old store back if a node or a backup still has it; otherwise rebuild the monitors' store from the OSDs (Ceph's guide \"Recovery using OSDs\": ceph-objectstore-tool, then ceph-monstore-tool)",
+        path
+    ))
+    .command(format!("df -hT {}  # on the node of each monitor", quoted(path)))
+    .later(
+        "before the store is put back or rebuilt",
+        &format!("kubectl -n {} scale deployment rook-ceph-operator --replicas=0", cluster.operator_ns),
+    );
+    unknown_to_ceph(cluster, Severity::Critical, osds, summary, remedy)
+}
+
+fn unknown_to_ceph(
+    cluster: &Cluster,
+    severity: Severity,
+    osds: &BTreeSet<i64>,
+    summary: Text,
+    remedy: Remedy,
+) -> Option<Finding> {
     let line = Evidence::ceph("osd tree", format!("no {}", names(osds.iter().copied())));
     Some(
-        Finding::warning(object, summary, remedy)
-            .also(osds.iter().skip(1).map(|osd| deployment(ns, *osd)))
+        Finding::new(severity, deployment(&cluster.ns, *osds.first()?), summary, remedy)
+            .also(osds.iter().skip(1).map(|osd| deployment(&cluster.ns, *osd)))
             .at(osds.iter().map(|osd| Place::daemon("osd", osd)))
             .evidence([line]),
     )

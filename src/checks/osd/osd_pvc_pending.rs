@@ -9,7 +9,7 @@ use crate::checks::opr::older;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
-use crate::objects::rook::Storage;
+use crate::objects::rook::{CephCluster, Storage};
 use crate::say;
 
 check! {
@@ -83,8 +83,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let set = set_of(storage, &claim.metadata.name).unwrap_or_default();
         groups.entry((set, &claim.spec.storage_class_name)).or_default().push(one);
     }
+    let object = facts.ceph_cluster()?;
     let findings = groups.iter().filter_map(|((set, name), group)| {
-        finding(set, name, classes.iter().find(|class| class.metadata.name == **name), group)
+        finding(object, set, name, classes.iter().find(|class| class.metadata.name == **name), group)
     });
     Ok(Answered::judged(findings.collect()).blind(claims.blind).blind(pods.blind).blind(blind))
 }
@@ -114,7 +115,25 @@ fn look<'s>(claim: &'s Claim, pods: &[(&PodRow, &'s Pod)], events: &'s [Event]) 
     Waiting { claim, pod, words, warning }
 }
 
-fn finding(set: &str, name: &str, class: Option<&StorageClass>, group: &[Waiting<'_>]) -> Option<Finding> {
+/// The command that gives another class to those templates of a device set that name this one.
+fn other_class(cluster: &CephCluster, set: &str, class: &str) -> Option<String> {
+    let at = cluster.spec.storage.storage_class_device_sets.iter().position(|it| it.name == set)?;
+    let path = format!("/storage/storageClassDeviceSets/{at}/volumeClaimTemplates");
+    let templates = cluster.spec.all.pointer(&path)?.as_array()?.iter().enumerate();
+    let named = templates.filter(|(_, it)| it["spec"]["storageClassName"].as_str().unwrap_or_default() == class);
+    let add = |(at, _)| format!(r#"{{"op":"add","path":"/spec{path}/{at}/spec/storageClassName","value":"<class>"}}"#);
+    let patch = named.map(add).collect::<Vec<_>>().join(",");
+    let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
+    (!patch.is_empty()).then(|| format!("kubectl -n {ns} patch cephcluster {name} --type json -p '[{patch}]'"))
+}
+
+fn finding(
+    cluster: &CephCluster,
+    set: &str,
+    name: &str,
+    class: Option<&StorageClass>,
+    group: &[Waiting<'_>],
+) -> Option<Finding> {
     let first = group.first()?;
     let objects: Vec<ObjectRef> = group.iter().map(|waiting| ObjectRef::of::<Claim>(&waiting.claim.metadata)).collect();
     let (object, rest) = objects.split_first()?;
@@ -125,9 +144,13 @@ fn finding(set: &str, name: &str, class: Option<&StorageClass>, group: &[Waiting
     };
     let summary = say!("PVCs of device set {} are Pending ({}): {}", set, claims, why);
     // That there is no such class needs no further words.
-    let remedy = if class.is_none() { Remedy::proved(remedy) } else { Remedy::guided(remedy) }
-        .command(format!("kubectl -n {} describe pvc {}", object.namespace, object.name))
-        .command("kubectl get storageclass,pv");
+    let remedy = if class.is_none() { Remedy::proved(remedy) } else { Remedy::guided(remedy) };
+    let remedy = match other_class(cluster, set, name).filter(|_| class.is_none()) {
+        Some(patch) => remedy.later("to use a class that exists", &patch),
+        None => remedy,
+    }
+    .command(format!("kubectl -n {} describe pvc {}", object.namespace, object.name))
+    .command("kubectl get storageclass,pv");
     let volumes = objects.iter().map(|object| Place::Volume(format!("{}/{}", object.namespace, object.name)));
     let lines = group.iter().take(4).flat_map(|waiting| {
         let object = ObjectRef::of::<Claim>(&waiting.claim.metadata);

@@ -3,7 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{names, networks, nodes_by_osd};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::ceph::ceph_command;
+use crate::checks::ceph::{ceph_command, patch_cluster};
 use crate::facts::{self, Facts, Gap, Settled, known};
 use crate::objects::ceph::HealthCheck;
 use crate::say;
@@ -83,9 +83,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         ),
     };
     let cluster = facts.cluster()?;
-    let remedy = Remedy::guided(remedy)
-        .command(ceph_command(cluster, "health detail"))
-        .command(ceph_command(cluster, "osd tree"));
+    let remedy = Remedy::guided(say!(
+        "{}. Check the links of these nodes: errors or drops that grow mean a cable, port or driver to repair; without them the link is full, or its MTU differs from the others",
+        remedy
+    ));
+    let hosts: BTreeSet<&str> =
+        osds.iter().filter_map(|osd| nodes.get(osd).copied()).filter(|_| node.is_none()).chain(node).collect();
+    let remedy = hosts.iter().take(4).fold(remedy, |remedy, host| remedy.command(format!("ip -s link  # on {host}")));
+    let remedy = if roles.contains(&"cluster") { without_cluster_network(facts, remedy)? } else { remedy };
+    let remedy = remedy.command(ceph_command(cluster, "health detail"));
     let finding = Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
         .at(osds.iter().map(|id| Place::daemon("osd", id)))
         .at(node.map(Place::node))
@@ -93,6 +99,26 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         .evidence(raised.iter().map(|(_, code)| Evidence::ceph("health detail", &code.summary.message)))
         .evidence(pairs.iter().take(4).map(|pair| Evidence::ceph("health detail", pair.text)));
     Ok(Answered::judged(vec![finding]).blind(blind))
+}
+
+/// On the host network the OSDs can give a second network up one by one, as each host stays on both.
+fn without_cluster_network(facts: &Facts<'_>, remedy: Remedy) -> Result<Remedy, Gap> {
+    let Ok(object) = facts.ceph_cluster().settled()? else { return Ok(remedy) };
+    let (cluster, network) = (facts.cluster()?, &object.spec.network);
+    let ranges = network.address_ranges.get("cluster").filter(|ranges| !ranges.is_empty());
+    let is_apart = |ranges: &&Vec<String>| network.is_host() && network.address_ranges.get("public") != Some(*ranges);
+    let Some(ranges) = ranges.filter(is_apart) else { return Ok(remedy) };
+    let summary = say!(
+        "{}. If the cluster network ({}) stays unreliable, remove it from addressRanges and restart the OSDs one by one: the public network then carries all traffic",
+        remedy.summary,
+        ranges.join(", ")
+    );
+    let remove = patch_cluster(cluster, r#""network":{"addressRanges":{"cluster":null}}"#);
+    let remove = format!("{remove} && {}", ceph_command(cluster, "config rm global cluster_network"));
+    let restart = format!("kubectl -n {} rollout restart deployment rook-ceph-osd-<id>", cluster.ns);
+    Ok(Remedy { summary, ..remedy }
+        .later("to do without the cluster network", &remove)
+        .later("then for each OSD, with all PGs clean", &restart))
 }
 
 fn pair(text: &str) -> Option<Pair<'_>> {

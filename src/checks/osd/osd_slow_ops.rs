@@ -194,7 +194,7 @@ fn over(finding: Finding) -> Finding {
     let remedy = Remedy::advice(say!(
         "do nothing if it happened once (a deep scrub, a snapshot being trimmed): the alert clears by itself 24 hours after the last slow operation; if it returns often, check the disk"
     ));
-    let commands = finding.remedy.commands.clone();
+    let commands = finding.remedy.commands.iter().filter(|command| !command.starts_with('#')).cloned().collect();
     let summary = say!("{}; their logs tell of none in the last hour", finding.summary);
     Finding { severity: Severity::Info, summary, remedy: Remedy { commands, ..remedy }, ..finding }
 }
@@ -247,7 +247,8 @@ fn finding(
             cluster.ns
         )
     });
-    let remedy = [Some(perf), blocked].into_iter().flatten().fold(Remedy::proved(remedy), Remedy::command);
+    let remedy = relief(cluster, suspect, mons, hidden.is_some(), Remedy::proved(remedy));
+    let remedy = [Some(perf), blocked].into_iter().flatten().fold(remedy, Remedy::command);
     let slow = if let Suspect::Disks(osds) = suspect { osds.clone() } else { BTreeSet::new() };
     let node = if let Suspect::Node(node) = suspect { Some(Place::node(*node)) } else { None };
     let codes = raised.iter().map(|(code, check)| {
@@ -263,6 +264,34 @@ fn finding(
         .evidence(codes)
         .evidence(details.map(|detail| Evidence::ceph("health detail", detail.trim())))
         .evidence(hidden.map(|flags| Evidence::ceph("health detail", &flags.summary.message)))
+}
+
+/// What takes the load off the suspect.
+fn relief(cluster: &Cluster, suspect: &Suspect<'_>, mons: &BTreeSet<&str>, nodown: bool, remedy: Remedy) -> Remedy {
+    let spare = |remedy: Remedy, osd: &i64| {
+        let (reads, out) = (format!("osd primary-affinity osd.{osd} 0"), format!("osd out osd.{osd}"));
+        remedy
+            .later(
+                "while this disk is slow, so that other copies are read (1 takes it back)",
+                &ceph_command(cluster, &reads),
+            )
+            .later("if it is failing, and the others have room for its data", &ceph_command(cluster, &out))
+    };
+    match suspect {
+        Suspect::One(osd) => spare(remedy, osd),
+        // Many disks do not fail at once.
+        Suspect::Disks(osds) if osds.len() <= 2 => osds.iter().fold(remedy, spare),
+        Suspect::Metadata => remedy.later(
+            "if the disk of one OSD is failing, and the others have room for its data",
+            &ceph_command(cluster, "osd out <id>"),
+        ),
+        Suspect::Many if nodown => remedy.command(ceph_command(cluster, "osd unset nodown")),
+        Suspect::Monitors if !cluster.external => mons.iter().fold(remedy, |remedy, mon| {
+            let restart = format!("kubectl -n {} rollout restart deployment rook-ceph-mon-{mon}", cluster.ns);
+            remedy.later("if the requests stay, and only while all monitors are in quorum", &restart)
+        }),
+        _ => remedy,
+    }
 }
 
 fn words(

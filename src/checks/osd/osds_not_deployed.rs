@@ -1,7 +1,7 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::ceph::is_new;
-use crate::facts::{Facts, Gap, both};
+use crate::checks::ceph::{is_new, restart_operator};
+use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::kube::condition;
 use crate::objects::rook::CephCluster;
 use crate::say;
@@ -49,19 +49,20 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let new = is_new(object, facts.now());
     let finding = match jobs.len() {
         0 => finding(object, ObjectRef::cluster(cluster), new),
-        count => nothing_made(object, ObjectRef::cluster(cluster), new, count),
+        count => nothing_made(cluster, ObjectRef::cluster(cluster), new, count),
     };
     Ok(Answered::judged(vec![finding]))
 }
 
 /// Every node was searched for disks, and none became an OSD.
-fn nothing_made(cluster: &CephCluster, object: ObjectRef, new: bool, jobs: usize) -> Finding {
-    let ns = &cluster.metadata.namespace;
+fn nothing_made(cluster: &Cluster, object: ObjectRef, new: bool, jobs: usize) -> Finding {
+    let ns = &cluster.ns;
     let summary = say!("the cluster has no OSD: its nodes were searched for disks, and none was made into an OSD");
     let remedy = Remedy::guided(say!(
         "see what the jobs say of each disk; give them empty disks that spec.storage selects, then restart the operator"
     ))
-    .command(format!("kubectl -n {ns} logs -l app=rook-ceph-osd-prepare -c provision --tail=-1"));
+    .command(format!("kubectl -n {ns} logs -l app=rook-ceph-osd-prepare -c provision --tail=-1"))
+    .later("when the nodes have such disks", &restart_operator(cluster));
     let severity = if new { Severity::Info } else { Severity::Critical };
     let ended = Evidence {
         from: "Jobs rook-ceph-osd-prepare".to_owned(),

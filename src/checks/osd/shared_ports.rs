@@ -1,6 +1,6 @@
 //! OSDs of which two sockets have one port, as a fault of the kernel allows: answers reach the wrong one.
 
-use crate::check::{Evidence, Finding, Remedy};
+use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::ceph::{Osd, OsdDump};
 use crate::say;
@@ -16,27 +16,54 @@ fn find(dump: &OsdDump) -> Option<(i64, &str)> {
     dump.osds.iter().filter(|osd| osd.up == 1).find_map(|osd| Some((osd.osd, shared(osd)?)))
 }
 
-pub(super) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap> {
+/// Whether `bind` of this kernel gives a port away twice.
+fn is_faulty(kernel: &str) -> bool {
+    let release = kernel.split(|c: char| !c.is_ascii_digit() && c != '.').next().unwrap_or_default();
+    ["6.0.16", "6.0.17", "6.0.18"].contains(&release)
+}
+
+/// For OSDs that are up and do not hear each other. The map does not show every socket, so the release alone counts, too.
+pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap> {
     let (dump, nodes) = both(facts.osd_dump().settled(), facts.nodes().settled())?;
-    let Some((osd, address)) = dump.ok().and_then(find) else { return Ok(finding) };
-    let kernel =
-        nodes.ok().and_then(|nodes| nodes.first()).map_or("", |node| node.kernel.split(' ').next().unwrap_or_default());
-    let summary = say!(
-        "{}: the kernel of the nodes ({}) lets several sockets of an OSD have the same port, so answers get lost",
-        finding.summary,
-        kernel
-    );
+    let nodes = nodes.unwrap_or_default();
+    let faulty = nodes.iter().find(|node| is_faulty(&node.kernel));
+    let kernel = faulty.or(nodes.first()).map_or("", |node| node.kernel.split(' ').next().unwrap_or_default());
+    let (summary, proof) = match (dump.ok().and_then(find), faulty) {
+        (Some((osd, address)), _) => (
+            say!(
+                "{}: the kernel of the nodes ({}) lets several sockets of an OSD have the same port, so answers get lost",
+                finding.summary,
+                kernel
+            ),
+            Evidence::ceph("osd dump", format!("osd.{osd}: public_addrs and cluster_addrs both have {address}")),
+        ),
+        (None, Some(node)) => (
+            say!(
+                "{}; inferred from the release of the kernel ({}): it lets several sockets of an OSD have the same port, so answers get lost",
+                finding.summary,
+                kernel
+            ),
+            Evidence::field(&ObjectRef::node(&node.name), "status.nodeInfo.kernelVersion", kernel),
+        ),
+        (None, None) => return Ok(finding),
+    };
     let remedy = Remedy::proved(say!(
         "Boot the nodes, one by one, with another kernel: go back to the one before the last update, or on to a later release. Linux 6.0.16 to 6.0.18 have this fault. No OSD has to be made anew"
     ))
-    .command("kubectl get nodes -o custom-columns=NAME:.metadata.name,KERNEL:.status.nodeInfo.kernelVersion");
-    let proof = Evidence::ceph("osd dump", format!("osd.{osd}: public_addrs and cluster_addrs both have {address}"));
+    .command("kubectl get nodes -o custom-columns=NAME:.metadata.name,KERNEL:.status.nodeInfo.kernelVersion")
+    .later("with CoreOS, one node at a time", "rpm-ostree rollback --reboot  # on each node with this kernel");
     Ok(Finding { summary, remedy, ..finding }.evidence([proof]))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn three_releases_have_the_fault() {
+        let kernels = ["6.0.16-300.fc37.x86_64", "6.0.18", "6.0.15-300.fc37.x86_64", "6.0.0-16-generic", "6.0.180", ""];
+        assert_eq!(kernels.map(is_faulty), [true, true, false, false, false, false]);
+    }
 
     #[test]
     fn each_socket_has_its_own_port() {

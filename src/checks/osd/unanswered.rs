@@ -9,10 +9,13 @@ use super::heartbeats::{Silence, silence};
 use super::lost::Lost;
 use super::{OsdPods, wrong_address};
 use crate::check::{Evidence, Finding, Remedy};
+use crate::checks::net::storage_networks;
 use crate::facts::{Facts, Gap, Settled};
 use crate::lang::listed;
+use crate::objects::ceph::host;
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::quoted;
 
 /// OSDs whose logs are read: each asks many others.
 const READ: usize = 3;
@@ -99,6 +102,25 @@ fn unreached(
     let addresses = listed(found.values().map(|(silence, _)| silence.address));
     let nodes = || listed(here.iter().copied());
     let summary = say!("{}; other OSDs get no answer to their heartbeats at {}", finding.summary, addresses);
+    let deployments: Vec<String> = silent.iter().map(|osd| format!("rook-ceph-osd-{osd}")).collect();
+    let restart = format!("kubectl -n {ns} rollout restart deployment {}", deployments.join(" "));
+    let asked: Vec<IpAddr> = found.values().filter_map(|(silence, _)| host(silence.address).parse().ok()).collect();
+    let evidence: Vec<Evidence> = found.values().map(|(_, evidence)| evidence.clone()).take(2).collect();
+    if let Some((network, master)) = macvlan(facts, &asked)? {
+        let summary = say!(
+            "{}, in the macvlan network {}, which the firewall of the host does not filter; inferred from that: the network below the node drops its frames",
+            summary,
+            network
+        );
+        let remedy = Remedy::proved(say!(
+            "let the network below {} carry frames with the pods' own MAC addresses. For a virtual machine allow promiscuous mode and forged transmits (vSphere) or MAC spoofing (Hyper-V), or switch port security off (OpenStack); on a switch check the VLAN of the port and its limit of MAC addresses. Where that is not allowed, use ipvlan. If small packets pass, compare the MTU. Then restart these OSDs",
+            nodes()
+        ));
+        let remedy =
+            here.iter().fold(remedy, |remedy, node| remedy.command(format!("ip -s link show{master}  # on {node}")));
+        let remedy = remedy.later("when the frames pass", &restart);
+        return Ok(Finding { summary, remedy, ..finding }.evidence(evidence));
+    }
     let remedy = Remedy::proved(say!(
         "open the ports 6800 to 7568 in the firewall of {}, which lets the OSDs through (firewalld: the service ceph). If they are open, large packets are lost on the way: set the MTU of the pod network to what every link carries. \"kubectl rookdoctor probe\" tells which of the two it is. Then restart these OSDs",
         nodes()
@@ -106,8 +128,17 @@ fn unreached(
     let remedy = here.iter().fold(remedy, |remedy, node| {
         remedy.command(format!("firewall-cmd --permanent --add-service=ceph && firewall-cmd --reload  # on {node}"))
     });
-    let deployments: Vec<String> = silent.iter().map(|osd| format!("rook-ceph-osd-{osd}")).collect();
-    let remedy = remedy.command(format!("kubectl -n {ns} rollout restart deployment {}", deployments.join(" ")));
-    let evidence: Vec<Evidence> = found.into_values().map(|(_, evidence)| evidence).take(2).collect();
-    Ok(Finding { summary, remedy, ..finding }.evidence(evidence))
+    Ok(Finding { summary, remedy: remedy.command(restart), ..finding }.evidence(evidence))
+}
+
+/// The storage network of kind macvlan that has one of these addresses, and its interface on the host, after a space.
+fn macvlan(facts: &Facts<'_>, addresses: &[IpAddr]) -> Result<Option<(String, String)>, Gap> {
+    let Ok(networks) = storage_networks(facts).settled()? else { return Ok(None) };
+    Ok(networks.iter().filter_map(|network| network.attachment).find_map(|nad| {
+        let subnets = nad.ipam().subnets();
+        let has = addresses.iter().any(|address| subnets.iter().any(|subnet| subnet.contains(address)));
+        let plugin = nad.plugins().ok()?.into_iter().find(|plugin| has && plugin.kind == "macvlan")?;
+        let master = plugin.master.as_str().filter(|master| !master.is_empty());
+        Some((nad.full_name(), master.map(|master| format!(" {}", quoted(master))).unwrap_or_default()))
+    }))
 }
