@@ -68,6 +68,8 @@ fn finding(facts: &Facts<'_>, cluster: &CephCluster, mons: &[Mon<'_>]) -> Result
     let remedy = Remedy::guided(say!("recover in this order: nodes and clocks, pod network, monitor pods (if scaled to 0 by hand, scale them to 1, the operator last). Then wait for the quorum; mgr, OSDs, PGs, MDS and consumers follow by themselves. Nothing is lost yet: do not restore the quorum by hand and delete no monitor, Deployment or data"))
         .command("kubectl get nodes -o wide")
         .command(format!("kubectl -n {ns} get deploy,pods -l app=rook-ceph-mon -o wide"));
+    let start = format!("kubectl -n {ns} scale deployment -l app=rook-ceph-mon --replicas=1");
+    let remedy = if mons.is_empty() { remedy.later("if they were scaled to 0 by hand", &start) } else { remedy };
     let looked = Evidence::field(
         &object,
         "status.ceph",

@@ -4,7 +4,8 @@ use super::ends::{Failed, failed};
 use super::{EXTERNAL, daemon, deployment, flag, list, mons, severity_of_one};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Text};
-use crate::facts::{Facts, Gap, LogLine, Settled};
+use crate::checks::ceph::patch_cluster;
+use crate::facts::{Cluster, Facts, Gap, LogLine, Settled};
 use crate::objects::address::is_masked;
 use crate::objects::kube::Pod;
 use crate::objects::rook::{CephCluster, Network};
@@ -89,7 +90,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
         blind.extend(running.blind);
     }
-    let findings = reasons.into_values().filter_map(|(reason, mons)| finding(cluster, &reason, &mons));
+    let here = facts.cluster()?;
+    let findings = reasons.into_values().filter_map(|(reason, mons)| finding(here, cluster, &reason, &mons));
     Ok(Answered::judged(findings.collect()).blind(blind).blind(opened.blind))
 }
 
@@ -145,21 +147,33 @@ fn is_missed(words: Option<&Evidence>) -> bool {
 }
 
 /// What makes the address of a monitor fit.
-fn way_out(first: &Failed<'_>, words: Option<&Evidence>) -> Text {
+fn way_out(cluster: &Cluster, network: &Network, first: &Failed<'_>, words: Option<&Evidence>) -> Remedy {
     if is_missed(words) {
-        return say!(
+        let update = "set image deployment/rook-ceph-operator rook-ceph-operator=rook/ceph:v1.0.6";
+        return Remedy::proved(say!(
             "update the operator to 1.0.1 or later, or go back to 0.9.3: after an upgrade from 0.9, Rook 1.0.0 forgets on the host network to let the monitors listen at the port that the others know (--public-bind-addr). Delete no monitor"
-        );
+        ))
+        .later("unless Helm or a mirror gives the image", &format!("kubectl -n {} {update}", cluster.operator_ns));
     }
-    let family = if first.pod.status.pod_ip.contains(':') { "IPv6" } else { "IPv4" };
-    say!(
+    let (ip, node) = (&first.pod.status.pod_ip, &first.mon.pod.node);
+    let family = if ip.contains(':') { "IPv6" } else { "IPv4" };
+    let remedy = Remedy::proved(say!(
         "set spec.network.ipFamily of the CephCluster to {}, the family of the pods' first address, or dualStack to true if they have both. Rook up to early 1.14 writes no brackets if `requireMsgr2` asks for a port: upgrade it. If a port is taken, stop the process that holds 3300 or 6789 on {}. Delete no monitor",
         family,
-        first.mon.pod.node
-    )
+        node
+    ));
+    if words.is_some_and(|words| words.excerpt.contains("Address already in use")) {
+        return remedy
+            .command(format!("ss -ltnp 'sport = :3300 or sport = :6789'  # on {node}"))
+            .later("if nobody needs that process", &format!("kill <pid>  # on {node}"));
+    }
+    if ip.is_empty() || is_masked(ip) || network.dual_stack || (network.ip_family == "IPv6") == ip.contains(':') {
+        return remedy;
+    }
+    remedy.command(patch_cluster(cluster, &format!(r#""network":{{"ipFamily":"{family}"}}"#)))
 }
 
-fn finding(cluster: &CephCluster, reason: &Text, mons: &[Unbound<'_>]) -> Option<Finding> {
+fn finding(here: &Cluster, cluster: &CephCluster, reason: &Text, mons: &[Unbound<'_>]) -> Option<Finding> {
     let ns = &cluster.metadata.namespace;
     let (first, words) = mons.first()?;
     let names = list(mons.iter().map(|(failed, _)| failed.mon.id));
@@ -169,12 +183,7 @@ fn finding(cluster: &CephCluster, reason: &Text, mons: &[Unbound<'_>]) -> Option
     } else {
         say!("{} cannot bind: {}", names, reason)
     };
-    let remedy = Remedy::proved(way_out(first, words.as_ref()))
-        .command(format!("kubectl -n {ns} get cephcluster {} -o jsonpath='{{.spec.network}}'", cluster.metadata.name))
-        .command(format!(
-            "kubectl -n {ns} get pod {} -o jsonpath='{{.status.podIPs}} {{.spec.containers[0].args}}'",
-            first.mon.pod.name
-        ))
+    let remedy = way_out(here, &cluster.spec.network, first, words.as_ref())
         .command(format!("kubectl -n {ns} logs {} -c mon --previous --tail=50", first.mon.pod.name));
     let told = |failed: &Failed<'_>| {
         let flags = ["--public-addr", "--public-bind-addr"].into_iter();

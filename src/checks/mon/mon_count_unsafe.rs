@@ -2,10 +2,10 @@ use std::collections::BTreeMap;
 
 use super::{EXTERNAL, Mon, daemon, list, majority, mons};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::ceph::{patch_cluster, restart_operator};
 use crate::facts::tables::NodeRow;
-use crate::facts::{Facts, Gap, both};
-use crate::objects::rook::CephCluster;
+use crate::facts::{Cluster, Facts, Gap, both};
 use crate::say;
 
 check! {
@@ -53,9 +53,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let crowded = per_node.iter().filter(|(node, ids)| {
         !node.is_empty() && mons.len() > 1 && mons.len() - ids.len() < majority(mons.len()) && ids.len() > 1
     });
-    let mut findings: Vec<Finding> = number(cluster, wanted, severity).into_iter().collect();
-    findings.extend((settled && mons.len() < wanted).then(|| missing(cluster, mons.len(), wanted, severity)));
-    findings.extend(crowded.map(|(node, ids)| together(cluster, node, ids, mons.len(), severity)));
+    let here = facts.cluster()?;
+    let mut findings: Vec<Finding> = number(here, wanted, severity).into_iter().collect();
+    findings.extend((settled && mons.len() < wanted).then(|| missing(here, nodes, mons.len(), wanted, severity)));
+    let allow = cluster.spec.mon.allow_multiple_per_node;
+    findings.extend(crowded.map(|(node, ids)| together(here, allow, node, ids, mons.len(), severity)));
     Ok(Answered::judged(findings))
 }
 
@@ -71,7 +73,7 @@ fn serving(nodes: &[NodeRow], mons: &[Mon<'_>]) -> usize {
     nodes.iter().filter(|node| !is_control(node) || hosts(node)).count()
 }
 
-fn number(cluster: &CephCluster, wanted: usize, severity: Severity) -> Option<Finding> {
+fn number(cluster: &Cluster, wanted: usize, severity: Severity) -> Option<Finding> {
     let (risk, severity) = match wanted {
         1 => (say!("a single monitor: its loss stops the cluster"), severity),
         2 => (say!("two monitors: the loss of either stops the cluster"), severity),
@@ -79,35 +81,54 @@ fn number(cluster: &CephCluster, wanted: usize, severity: Severity) -> Option<Fi
         _ => return None,
     };
     let summary = say!("the CephCluster wants {} monitor(s): {}", wanted, risk);
-    let evidence = |object: &ObjectRef| Evidence::field(object, "spec.mon.count", wanted);
-    Some(finding(cluster, "count", summary, severity, evidence))
+    let count = if wanted < 3 { 3 } else { wanted - 1 };
+    let remedy = spread(severity, [patch_cluster(cluster, &format!(r#""mon":{{"count":{count}}}"#))]);
+    Some(finding(cluster, "count", summary, severity, remedy, ("spec.mon.count", wanted)))
 }
 
-fn missing(cluster: &CephCluster, has: usize, wanted: usize, severity: Severity) -> Finding {
+fn missing(cluster: &Cluster, nodes: &[NodeRow], has: usize, wanted: usize, severity: Severity) -> Finding {
     let summary = say!("the cluster has {} monitors where {} are wanted", has, wanted);
-    finding(cluster, "missing", summary, severity, |object| Evidence::field(object, "spec.mon.count", wanted))
+    let remedy = Remedy::advice(say!(
+        "give the missing monitor a node: one that is Ready, not cordoned, allowed by spec.placement and without a monitor. Rook then adds it by itself while the others are in quorum"
+    ));
+    let cordoned = nodes.iter().filter(|node| node.is_cordoned()).take(3);
+    let remedy = cordoned.fold(remedy, |remedy, node| {
+        remedy.later("when the work on this node is over", &format!("kubectl uncordon {}", node.name))
+    });
+    let remedy = remedy.command(format!("kubectl -n {} get deploy,pods -l app=rook-ceph-mon -o wide", cluster.ns));
+    finding(cluster, "missing", summary, severity, remedy, ("spec.mon.count", wanted))
 }
 
-fn together(cluster: &CephCluster, node: &str, ids: &[&str], total: usize, severity: Severity) -> Finding {
+fn together(cluster: &Cluster, allow: bool, node: &str, ids: &[&str], total: usize, severity: Severity) -> Finding {
     let names = list(ids.iter().copied());
     let summary =
         say!("{} of {} monitors ({}) are on node {}: its loss costs the quorum", ids.len(), total, names, node);
-    let allow = cluster.spec.mon.allow_multiple_per_node;
-    finding(cluster, node, summary, severity, |object| Evidence::field(object, "spec.mon.allowMultiplePerNode", allow))
+    let forbid = allow.then(|| patch_cluster(cluster, r#""mon":{"allowMultiplePerNode":false}"#));
+    let remedy = spread(severity, forbid.into_iter().chain([restart_operator(cluster)]));
+    finding(cluster, node, summary, severity, remedy, ("spec.mon.allowMultiplePerNode", allow))
         .at(ids.iter().map(|id| daemon(id)).chain([Place::node(node)]))
 }
 
+/// What is only mentioned may lack the nodes for its cure.
+fn spread(severity: Severity, commands: impl IntoIterator<Item = String>) -> Remedy {
+    let remedy = Remedy::guided(say!(
+        "run three monitors (five on many nodes) on as many nodes, with allowMultiplePerNode false; Rook adds and moves them one at a time while the quorum holds"
+    ));
+    commands.into_iter().fold(remedy, |remedy, command| match severity {
+        Severity::Info => remedy.later("if there is a node for each monitor", &command),
+        _ => remedy.command(command),
+    })
+}
+
 fn finding(
-    cluster: &CephCluster,
+    cluster: &Cluster,
     detail: &str,
-    summary: crate::check::Text,
+    summary: Text,
     severity: Severity,
-    evidence: impl Fn(&ObjectRef) -> Evidence,
+    remedy: Remedy,
+    (field, value): (&str, impl std::fmt::Display),
 ) -> Finding {
-    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
-    let ns = &cluster.metadata.namespace;
-    let remedy = Remedy::advice(say!("run three monitors (five on many nodes) on as many nodes, with allowMultiplePerNode false; Rook adds and moves them one at a time while the quorum holds"))
-        .command(format!("kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide"));
-    let evidence = [evidence(&object)];
+    let object = ObjectRef::cluster(cluster);
+    let evidence = [Evidence::field(&object, field, value)];
     Finding::new(severity, object, summary, remedy).detail(detail).evidence(evidence)
 }

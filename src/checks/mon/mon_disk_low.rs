@@ -108,9 +108,25 @@ fn about(
         Some(node) => say!("dataDirHostPath on node {}", node),
         None => say!("dataDirHostPath"),
     };
-    let remedy = Remedy::proved(say!("free space on the filesystem of {} (unused images, old logs, crash dumps, but not the monitor's store.db), or enlarge the volume of mon.{}. If there is room enough, lower mon_data_avail_warn (30 %); a monitor stops at 5 % free", place, id))
-        .command(format!("kubectl -n {ns} exec deploy/rook-ceph-mon-{id} -c mon -- df -h /var/lib/ceph/mon/ceph-{id}"))
-        .command(format!("kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide"));
+    let remedy = Remedy::proved(say!(
+        "free space on the filesystem of {} (unused images, old logs, crash dumps, but not the monitor's store.db), or enlarge the volume of mon.{}. If there is room enough, lower mon_data_avail_warn (30 %); a monitor stops at 5 % free",
+        place,
+        id
+    ));
+    let node = mon.and_then(|mon| mon.node).unwrap_or("its node");
+    let grow = r#"'{"spec":{"resources":{"requests":{"storage":"<size>"}}}}'"#;
+    let mut remedy = remedy
+        .later("if the node can pull its images again", &format!("crictl rmi --prune  # on {node}"))
+        .later("if the monitor has a PVC", &format!("kubectl -n {ns} patch pvc rook-ceph-mon-{id} -p {grow}"));
+    if severity < Severity::Critical {
+        remedy =
+            remedy.later("if there is room enough", &ceph_command(cluster, "config set mon mon_data_avail_warn 15"));
+    }
+    let remedy = remedy.command(if mon.is_some_and(Mon::runs) {
+        format!("kubectl -n {ns} exec deploy/rook-ceph-mon-{id} -c mon -- df -h /var/lib/ceph/mon/ceph-{id}")
+    } else {
+        format!("df -h  # on {node}")
+    });
     Finding::new(severity, deployment(ns, id), summary, remedy).at(places(id, mon))
 }
 

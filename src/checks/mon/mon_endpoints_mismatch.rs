@@ -81,7 +81,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     match monmap {
         Ok(monmap) => {
             let monmap: Vec<&MapMon> = monmap.iter().filter(|mon| ours(&mon.name)).collect();
-            findings.extend(differing(&object, text, &listed, &monmap));
+            findings.extend(differing(facts.cluster()?, &object, text, &listed, &monmap));
         }
         Err(unknown) => blind.extend(unknown),
     }
@@ -128,6 +128,7 @@ fn gone<'i>(ns: &str, ids: impl Iterator<Item = &'i str> + Clone) -> Finding {
     let object = ObjectRef::new(kinds::CONFIG_MAP, ns, ENDPOINTS);
     let summary = say!("the ConfigMap {} does not exist, though monitors do ({})", ENDPOINTS, list(ids.clone()));
     let remedy = Remedy::proved(say!("restore the ConfigMap from a backup, or write data, mapping and maxMonId by the monmap; do not restart the operator before that"))
+        .later("if a backup lists these monitors", &format!("kubectl -n {ns} create -f <backup of the ConfigMap>"))
         .command(format!("kubectl -n {ns} get deploy,svc -l app=rook-ceph-mon -o wide"));
     Finding::warning(object.clone(), summary, remedy).at(ids.map(daemon)).evidence([Evidence::field(
         &object,
@@ -163,22 +164,47 @@ fn twice(facts: &Facts<'_>, object: &ObjectRef, text: &str, listed: &[(&str, &st
 /// Takes a monitor that does not run out of the list, which only the operator writes while it runs.
 fn without(cluster: &Cluster, surplus: &str, text: &str) -> Remedy {
     let left = text.split(',').filter(|mon| mon.trim().split_once('=').is_none_or(|(id, _)| id != surplus));
-    let data = serde_json::json!({"data": {"data": left.collect::<Vec<_>>().join(",")}});
-    let (ns, operator_ns) = (&cluster.ns, &cluster.operator_ns);
-    let scale = |replicas: u8| format!("kubectl -n {operator_ns} scale deployment {OPERATOR} --replicas={replicas}");
-    Remedy::proved(say!(
+    let remedy = Remedy::proved(say!(
         "stop the operator, remove mon.{}, which does not run, from the ConfigMap {}, and start the operator again; it deletes what is left of that monitor",
         surplus,
         ENDPOINTS
-    ))
-    .command(format!("kubectl -n {ns} get configmap {ENDPOINTS} -o yaml > {ENDPOINTS}.backup.yaml"))
-    .command(scale(0))
-    .command(format!("kubectl -n {ns} patch configmap {ENDPOINTS} --type merge -p {}", quoted(&data.to_string())))
-    .command(scale(1))
+    ));
+    rewrite(cluster, &left.collect::<Vec<_>>().join(",")).into_iter().fold(remedy, Remedy::command)
+}
+
+/// The commands that write another list while the operator is stopped.
+fn rewrite(cluster: &Cluster, list: &str) -> [String; 4] {
+    let data = serde_json::json!({"data": {"data": list}});
+    let (ns, operator_ns) = (&cluster.ns, &cluster.operator_ns);
+    let scale = |replicas: u8| format!("kubectl -n {operator_ns} scale deployment {OPERATOR} --replicas={replicas}");
+    [
+        format!("kubectl -n {ns} get configmap {ENDPOINTS} -o yaml > {ENDPOINTS}.backup.yaml"),
+        scale(0),
+        format!("kubectl -n {ns} patch configmap {ENDPOINTS} --type merge -p {}", quoted(&data.to_string())),
+        scale(1),
+    ]
+}
+
+/// The list as the monmap has it, with the monitors that others run. Rook lists the old port where a monitor has both.
+fn by_monmap(text: &str, listed: &[(&str, &str)], monmap: &[&MapMon]) -> Option<String> {
+    let entry = |mon: &&MapMon| {
+        let address = mon.public_addrs.addrvec.iter().min_by_key(|address| &address.kind)?;
+        (!is_masked(&address.addr)).then(|| format!("{}={}", mon.name, address.addr))
+    };
+    let is_foreign = |mon: &&str| mon.split_once('=').is_some_and(|mon| !listed.contains(&mon));
+    let foreign = text.split(',').map(str::trim).filter(is_foreign).map(|mon| Some(mon.to_owned()));
+    let all: Vec<String> = monmap.iter().map(entry).chain(foreign).collect::<Option<_>>()?;
+    (!monmap.is_empty()).then(|| all.join(","))
 }
 
 /// The ConfigMap against the monmap: who is in one only, and whose address differs.
-fn differing(object: &ObjectRef, text: &str, listed: &[(&str, &str)], monmap: &[&MapMon]) -> Option<Finding> {
+fn differing(
+    cluster: &Cluster,
+    object: &ObjectRef,
+    text: &str,
+    listed: &[(&str, &str)],
+    monmap: &[&MapMon],
+) -> Option<Finding> {
     let mut ids: BTreeSet<&str> = BTreeSet::new();
     let mut what = Vec::new();
     for (id, address) in listed {
@@ -198,8 +224,12 @@ fn differing(object: &ObjectRef, text: &str, listed: &[(&str, &str)], monmap: &[
     }
     let map: Vec<String> = monmap.iter().map(|mon| format!("{}={}", mon.name, addresses(mon))).collect();
     let summary = say!("the ConfigMap {} and the monmap disagree: {}", ENDPOINTS, crate::lang::listed(what));
+    let remedy = by_monmap(text, listed, monmap).into_iter().fold(remedy(&object.namespace), |remedy, list| {
+        let whens = ["with a quorum", "then", "then, with mapping and maxMonId covering these monitors", "then"];
+        whens.into_iter().zip(rewrite(cluster, &list)).fold(remedy, |remedy, (when, run)| remedy.later(when, &run))
+    });
     Some(
-        Finding::warning(object.clone(), summary, remedy(&object.namespace))
+        Finding::warning(object.clone(), summary, remedy)
             .detail("monmap")
             .at(ids.into_iter().map(daemon))
             .evidence([Evidence::field(object, "data.data", text), Evidence::ceph("quorum_status", map.join(" "))]),
@@ -249,9 +279,17 @@ fn without_service(ns: &str, id: &str, address: &str, services: &[Service]) -> O
             )
         }
     };
-    let remedy = Remedy::proved(say!("make Service {} with the address of the monmap again (spec.clusterIP {}, ports 3300 and 6789 as those of the other monitors), as long as nobody else took it; otherwise let Rook fail mon.{} over while the others hold the quorum", name, host(address), id))
-        .command(format!("kubectl -n {ns} get svc -l app=rook-ceph-mon -o yaml"))
-        .command(format!("kubectl -n {ns} get configmap {ENDPOINTS} -o jsonpath='{{.data.data}}'"));
+    let remedy = Remedy::proved(say!(
+        "make Service {} with the address of the monmap again (spec.clusterIP {}, ports 3300 and 6789 as those of the other monitors), as long as nobody else took it; otherwise let Rook fail mon.{} over while the others hold the quorum",
+        name,
+        host(address),
+        id
+    ));
+    let made = format!("echo {} | kubectl -n {ns}", quoted(&service_of(ns, id, host(address)).to_string()));
+    let remedy = match service {
+        None => remedy.command(format!("{made} create -f -")),
+        Some(_) => remedy.later("if the monmap has this address", &format!("{made} replace --force -f -")),
+    };
     let listed = ObjectRef::new(kinds::CONFIG_MAP, ns, ENDPOINTS);
     Some(
         Finding::warning(object, summary, remedy)
@@ -259,6 +297,18 @@ fn without_service(ns: &str, id: &str, address: &str, services: &[Service]) -> O
             .at([daemon(id)])
             .evidence([evidence, Evidence::field(&listed, "data.data", format!("{id}={address}"))]),
     )
+}
+
+/// A Service as Rook makes it.
+fn service_of(ns: &str, id: &str, address: &str) -> serde_json::Value {
+    let labels = serde_json::json!({"app": "rook-ceph-mon", "mon": id, "mon_cluster": ns, "rook_cluster": ns});
+    let ports = serde_json::json!([{"name": "tcp-msgr1", "port": 6789}, {"name": "tcp-msgr2", "port": 3300}]);
+    serde_json::json!({
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {"name": format!("{PREFIX}{id}"), "labels": labels},
+        "spec": {"clusterIP": address, "ports": ports, "selector": labels},
+    })
 }
 
 #[cfg(test)]

@@ -29,7 +29,7 @@ check! {
     /// # References
     /// Ceph: "Health checks", MON_NETSPLIT; rados/troubleshooting/troubleshooting-mon, states of a monitor.
     "MON014" "mon-netsplit" Mon,
-    needs: [CephHealth, CephStatus, QuorumStatus, MonPods, MonSockets, Nodes, Objects],
+    needs: [Discovery, CephClusters, CephHealth, CephStatus, QuorumStatus, MonPods, MonSockets, Nodes, Objects],
     breaks: MonHeard,
 }
 
@@ -68,7 +68,18 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             findings.extend(lonely.map(|(mon, status)| out_of_reach(cluster, mon, status)));
         }
     }
+    if !findings.is_empty() && facts.ceph_cluster().settled()?.is_ok_and(|it| it.spec.network.is_host()) {
+        findings.iter_mut().for_each(open_ports);
+    }
     Ok(Answered::judged(findings).blind(blind))
+}
+
+/// Only on the host network does a node's firewall see the ports of a monitor.
+fn open_ports(finding: &mut Finding) {
+    const OPEN: &str = "firewall-cmd --permanent --add-service=ceph-mon && firewall-cmd --reload";
+    finding.remedy = finding.at.iter().filter_map(Place::as_node).fold(finding.remedy.clone(), |remedy, node| {
+        remedy.later("if firewalld closes 3300 and 6789", &format!("{OPEN}  # on {node}"))
+    });
 }
 
 /// The pods of those of these monitors that run; they tell since when.
@@ -94,7 +105,7 @@ fn places(mon: &Mon<'_>) -> impl Iterator<Item = Place> {
 }
 
 fn remedy(ns: &str, whom: &Text) -> Remedy {
-    Remedy::guided(say!("repair the network between {}: pod network, Service proxy, NetworkPolicies and firewalls on ports 3300 and 6789, MTU, routes of the storage network, clocks; do not restart or delete monitors for it", whom))
+    Remedy::guided(say!("repair the network between {}: pod network, Service proxy, NetworkPolicies and firewalls on ports 3300 and 6789, MTU, routes of the storage network, clocks; do not restart or delete monitors for it. From one monitor's pod try port 3300 of another: if its pod address answers and its Service address does not, the Service proxy of that node is at fault; if neither does, a policy, a firewall or the pod network; if both do, the MTU or the clocks", whom))
         .command(format!("kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide"))
         .command(format!("kubectl -n {ns} get svc,networkpolicies -o wide"))
 }

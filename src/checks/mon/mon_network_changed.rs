@@ -3,12 +3,14 @@ use super::switched_network::{ENFORCE, Moved, switched};
 use super::{EXTERNAL, by_id, daemon, deployment, failing_over, flag, list};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::ceph::patch_cluster;
 use crate::checks::opr::{OPERATOR_CONFIG, operator};
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::address::is_masked;
 use crate::objects::kube::ConfigMap;
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::quoted;
 
 check! {
     /// # What it looks at
@@ -76,7 +78,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
                         "spec.template arguments",
                         format!("--public-addr={}, hostNetwork false", node.address),
                     );
-                    findings.push(cut_off(cluster, id, &node.address, &what).evidence([told]));
+                    let back = patch_cluster(facts.cluster()?, r#""network":{"provider":"host"}"#);
+                    let back = ("if the cluster was on the host network before", back.as_str());
+                    findings.push(cut_off(cluster, id, &node.address, &what, back).evidence([told]));
                 }
             }
         }
@@ -93,7 +97,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             continue;
         }
         let what = say!("no address of node {} any more", failed.mon.pod.node);
-        let finding = cut_off(cluster, failed.mon.id, public, &what).at([Place::node(&failed.mon.pod.node)]);
+        let back = format!("ip address add {}/<prefix> dev <interface>  # on {}", quoted(public), failed.mon.pod.node);
+        let back = ("if the address is free and the others can still reach it", back.as_str());
+        let finding = cut_off(cluster, failed.mon.id, public, &what, back).at([Place::node(&failed.mon.pod.node)]);
         findings.push(finding.evidence([words]));
     }
     Ok(Answered::judged(findings).blind(blind).blind(ended.blind))
@@ -122,9 +128,13 @@ fn left_behind(cluster: &CephCluster, host: bool, ids: &[&str], under_way: bool)
     } else {
         say!("the CephCluster wants the pod network, and {} are still on the host network", names)
     };
-    let remedy = Remedy::proved(say!("let Rook fail these monitors over one by one: recent versions do so by themselves while all are in quorum; otherwise scale the Deployment of one to 0, wait until its successor is in quorum (ten minutes and a free node), and take the next; or take the setting back"))
-        .command(format!("kubectl -n {ns} get deploy -l app=rook-ceph-mon -o custom-columns=NAME:.metadata.name,HOST:.spec.template.spec.hostNetwork"))
-        .command(format!("kubectl -n {ns} get cephcluster {} -o jsonpath='{{.spec.network}}'", cluster.metadata.name));
+    let remedy = Remedy::proved(say!(
+        "let Rook fail these monitors over one by one: recent versions do so by themselves while all are in quorum; otherwise scale the Deployment of one to 0, wait until its successor is in quorum (ten minutes and a free node), and take the next; or take the setting back"
+    ));
+    let remedy = ids.iter().fold(remedy, |remedy, id| {
+        let stop = format!("kubectl -n {ns} scale deployment rook-ceph-mon-{id} --replicas=0");
+        remedy.later("if Rook does not replace it by itself, and only while all monitors are in quorum", &stop)
+    });
     let spec = &cluster.spec.network;
     let asked = format!("provider {:?}, hostNetwork {}", spec.provider, spec.host_network);
     let has = |id: &&str| Evidence::field(&deployment(ns, id), "spec.template.spec.hostNetwork", !host);
@@ -136,12 +146,11 @@ fn left_behind(cluster: &CephCluster, host: bool, ids: &[&str], under_way: bool)
 }
 
 /// A monitor whose address leads nowhere.
-fn cut_off(cluster: &CephCluster, id: &str, address: &str, what: &Text) -> Finding {
+fn cut_off(cluster: &CephCluster, id: &str, address: &str, what: &Text, (when, back): (&str, &str)) -> Finding {
     let ns = &cluster.metadata.namespace;
     let summary = say!("the address of mon.{} ({}) is {}", id, address, what);
     let remedy = Remedy::proved(say!("restore the earlier network setting or the node's earlier address, so that mon.{} serves again. Then change the network by failing the monitors over one at a time, while the others hold the quorum. Without a quorum, try the old address before you touch the monmap", id))
-        .command(format!("kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide"))
-        .command(format!("kubectl -n {ns} get svc -l app=rook-ceph-mon"))
-        .command(format!("kubectl -n {ns} logs deploy/rook-ceph-mon-{id} -c mon --tail=50"));
+        .later(when, back)
+        .command(format!("kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide"));
     Finding::warning(deployment(ns, id), summary, remedy).at([daemon(id)])
 }

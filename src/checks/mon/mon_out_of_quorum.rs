@@ -3,6 +3,7 @@ use super::{
 };
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity};
+use crate::checks::ceph::patch_cluster;
 use crate::checks::node::probes;
 use crate::checks::opr::{OPERATOR, operator_log};
 use crate::facts::{Facts, Gap, Settled};
@@ -33,6 +34,9 @@ check! {
     ],
     breaks: InQuorum,
 }
+
+/// A liveness probe that waits longer.
+const PATIENT: &str = r#""healthCheck":{"livenessProbe":{"mon":{"probe":{"timeoutSeconds":10,"failureThreshold":6}}}}"#;
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
@@ -90,7 +94,7 @@ fn finding(facts: &Facts<'_>, id: &str, inside: &[&str], total: usize, mons: &[M
             Remedy::proved(say!(
                 "it rejoins by itself when it has started. See why it did not answer in time: mostly the disk below its data or the CPU of its node is too slow for a moment. If that happens again and again, let the probe wait longer: timeoutSeconds 10 and failureThreshold 6 in spec.healthCheck.livenessProbe.mon.probe of the CephCluster"
             ))
-            .command(format!("kubectl -n {ns} describe pod -l app=rook-ceph-mon,mon={id}")),
+            .later("if it happens again and again, once all are in quorum", &patch_cluster(facts.cluster()?, PATIENT)),
         ),
         None => (summary, remedy),
     };

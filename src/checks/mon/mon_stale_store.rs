@@ -10,6 +10,7 @@ use crate::facts::{Each, Facts, Gap, LogLine, MonPod, Settled, both};
 use crate::objects::kube::Pod;
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::quoted;
 
 check! {
     /// # What it looks at
@@ -119,9 +120,17 @@ fn finding(cluster: &CephCluster, mon: &Mon<'_>, pod: &Pod, evidence: Evidence) 
         None => say!("its volume (on node {} now)", mon.pod.node),
     };
     let summary = say!("mon.{} finds the data of another cluster in {}", mon.id, place);
-    let remedy = Remedy::proved(say!("first find out which cluster is needed. If it is the one of this data, restore its Secret rook-ceph-mon and ConfigMap rook-ceph-mon-endpoints and delete nothing. Only if nobody needs the earlier cluster, delete the CephCluster, clean dataDirHostPath on every node by the teardown guide and create the CephCluster again. Deleting {} destroys the cluster that it belongs to", place))
-        .command(format!("kubectl -n {ns} logs {} -c mon --tail=50", mon.pod.name))
-        .command(format!("kubectl -n {ns} get configmap rook-ceph-mon-endpoints -o yaml"));
+    let remedy = Remedy::proved(say!(
+        "first find out which cluster is needed. If it is the one of this data, restore its Secret rook-ceph-mon and ConfigMap rook-ceph-mon-endpoints and delete nothing. Only if nobody needs the earlier cluster, delete the CephCluster, clean dataDirHostPath on every node by the teardown guide and create the CephCluster again. Deleting {} destroys the cluster that it belongs to; to start this monitor afresh it is enough to move the data aside, which can be undone",
+        place
+    ));
+    let remedy = path.into_iter().fold(remedy, |remedy, path| {
+        let aside = format!("mv -T {} {}  # on {}", quoted(path), quoted(&format!("{path}.old")), mon.pod.node);
+        remedy
+            .later("only if nobody needs the earlier cluster", &aside)
+            .later("when it is moved", &format!("kubectl -n {ns} delete pod {}", mon.pod.name))
+    });
+    let remedy = remedy.command(format!("kubectl -n {ns} get configmap rook-ceph-mon-endpoints -o yaml"));
     Finding::new(severity_of_one(cluster), deployment(ns, mon.id), summary, remedy)
         .at([daemon(mon.id), Place::node(&mon.pod.node)])
         .evidence([evidence, Evidence::pod_row(mon.pod, ns)])
