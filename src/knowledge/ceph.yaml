@@ -28,7 +28,7 @@ messages:
   weak: true
   means: a mon is out of quorum, because its pod, its node or its network is down
   cure: Bring back the pod or node of the mon that the detail names. Rook replaces a mon that stays away for 10 minutes, if another node is free for it. If its pod runs, open ports 3300 and 6789 between the nodes of the mons.
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail']
+  run: ['# if its node is cordoned and the work there is over: kubectl uncordon {node}', 'kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail']
   seen: '[WRN] MON_DOWN: 1/3 mons down, quorum a,b'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'MON_CLOCK_SKEW'
@@ -128,7 +128,7 @@ messages:
 - says: 'AUTH_BAD_CAPS'
   means: a cephx user has caps that the mons cannot parse, so that it may do nothing
   cure: Write the caps of the named user again with `ceph auth caps`. For a user of a CephClient resource, correct spec.caps there, since Rook writes them again.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail']
+  run: ['# with all caps that the user needs, unless a CephClient owns it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps <user> mon ''<caps>'' osd ''<caps>''', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail']
   seen: '[ERR] AUTH_BAD_CAPS: 1 auth entities have invalid capabilities'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 # Health codes: manager
@@ -141,7 +141,7 @@ messages:
 - says: 'MGR_MODULE_DEPENDENCY'
   means: an enabled mgr module lacks a library or a setting that it needs in this image
   cure: Use the official image quay.io/ceph/ceph of the same release in spec.cephVersion.image. Disable the module if nobody needs it (spec.mgr.modules with enabled false).
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail']
+  run: ['# if nobody needs it, and spec.mgr.modules does not enable it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module disable <module>', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail']
   seen: '[WRN] MGR_MODULE_DEPENDENCY: 2 mgr modules have failed dependencies'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'MGR_MODULE_ERROR'
@@ -209,7 +209,7 @@ messages:
 - says: 'OSD_ORPHAN'
   means: the CRUSH tree still holds an OSD that no longer exists, mostly after a removal that stopped halfway
   cure: Remove the leftover entry from the CRUSH map. It holds no data, as the OSD is not in the OSD map.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd tree', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail']
+  run: ['# unless this OSD is to come back: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush rm osd.{osd}', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd tree', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail']
   seen: '[WRN] OSD_ORPHAN: 1 osds exist in the crush map but not in the osdmap'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'OSD_OUT_OF_ORDER_FULL'
@@ -233,7 +233,7 @@ messages:
 - says: 'OSD_NEARFULL'
   means: an OSD is 85 % full; at 95 % all writes stop
   cure: Add OSDs or delete data soon. If only some OSDs are so full, turn the balancer on, and look whether the nodes hold the same capacity.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd df tree', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer status']
+  run: ['# if only some OSDs are so full and the balancer is off: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', '# when new disks are in the nodes: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd df tree', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer status']
   seen: '[WRN] OSD_NEARFULL: 2 nearfull osd(s)'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'OSDMAP_FLAGS'
@@ -275,7 +275,7 @@ messages:
 - says: 'OSD_TOO_MANY_REPAIRS'
   means: an OSD had to repair more than 10 bad reads from its copies, so its disk is failing
   cure: Replace the disk of the named OSD if its SMART values or the kernel log of the node show growing errors. If the errors had another reason that is gone, clear the counter.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph device ls']
+  run: ['# if the errors grow, and the others have room for its data: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', '# if their reason is gone: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell osd.{osd} clear_shards_repaired', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph device ls']
   seen: '[WRN] OSD_TOO_MANY_REPAIRS: Too many repaired reads on 1 OSDs'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'OSD_SLOW_PING_TIME_BACK'
@@ -436,7 +436,7 @@ messages:
 - says: 'PG_SLOW_SNAP_TRIMMING'
   means: space of deleted snapshots is freed more slowly than snapshots are deleted
   cure: Make or delete fewer snapshots for a while, and unset the flag nosnaptrim if it is set. The queue then shrinks by itself.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd dump']
+  run: ['# if the flag is set: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nosnaptrim', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd dump']
   seen: '[WRN] PG_SLOW_SNAP_TRIMMING: snap trim queue for 4 pg(s) >= 32768 (mon_osd_snap_trim_queue_warn_on)'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'PG_SLOW_SNAP_TRIMMING:'
@@ -575,7 +575,7 @@ messages:
 - says: 'FS_WITH_FAILED_MDS'
   means: a rank of a CephFS has no MDS to serve it
   cure: Start the MDS pods again; a standby then takes the rank by itself.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status', 'kubectl -n {ns} get pods -l app=rook-ceph-mds']
+  run: ['# if they were scaled to 0: kubectl -n {ns} scale deployment -l app=rook-ceph-mds --replicas=1', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status', 'kubectl -n {ns} get pods -l app=rook-ceph-mds']
   seen: '[WRN] FS_WITH_FAILED_MDS: 1 filesystem has a failed mds daemon'
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
 - says: 'MDS_UP_LESS_THAN_MAX'
@@ -798,12 +798,13 @@ messages:
 - says: 'NVMEOF_GATEWAY_DOWN'
   means: an NVMe-oF gateway does not report to the mons, so its clients lose a path
   cure: Delete the gateway pod if it runs but hangs. If it does not run, give the node huge pages or correct the image, the usual reasons.
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-nvmeof']
+  run: ['# if it runs but hangs: kubectl -n {ns} delete pod <pod>', 'kubectl -n {ns} get pods -l app=rook-ceph-nvmeof']
   seen: '[WRN] NVMEOF_GATEWAY_DOWN: 1 gateway(s) are in unavailable state; gateway might be down, try to redeploy.'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'NVMEOF_SINGLE_GATEWAY'
   means: a group has only one NVMe-oF gateway, so nothing takes over when it fails
   cure: Set spec.instances of the CephNVMeOFGateway to 2.
+  run: ['kubectl -n {ns} get cephnvmeofgateways', '# for the one with a single instance: kubectl -n {ns} patch cephnvmeofgateway <name> --type merge -p ''{"spec":{"instances":2}}''']
   seen: '[WRN] NVMEOF_SINGLE_GATEWAY: 1 group(s) have only 1 nvmeof gateway'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'MDS_ESTIMATED_REPLAY_TIME'
@@ -1123,7 +1124,8 @@ messages:
   in: ['rook-ceph-osd-0', 'rook-ceph-osd-1', 'rook-ceph-osd-2', 'rook-ceph-osd-3', 'rook-ceph-osd-4', 'rook-ceph-osd-5', 'rook-ceph-osd-6', 'rook-ceph-osd-7', 'rook-ceph-osd-8', 'rook-ceph-osd-9']
   means: the OSD needs more memory than its limit allows; recovery after a failure takes the most
   cure: Raise spec.resources.osd.limits.memory of the CephCluster, to 4Gi at least. Rook sets osd_memory_target from it. Many PGs per OSD also cost memory.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd df']
+  weak: true
+  run: ['# if the limit is lower, and no device set has its own: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"osd":{"limits":{"memory":"8Gi"}}}}}''', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd df']
   seen: 'Last State: Terminated, Reason: OOMKilled, Exit Code: 137'
   source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - says: Error exit code 139
@@ -1357,7 +1359,7 @@ messages:
 - says: 'monclient: keyring not found'
   means: the program has no keyring that it can use; the line above tells whether the file is missing or its key cannot be read
   cure: '"unable to find a keyring": see whether the Secret that this pod mounts exists, and restart the operator to have it written again. "error parsing file": the key was cut off or mistyped when it was copied (a whole one has 40 or 60 characters), so copy it again; or it is of the type aes256k and this pod is older than Ceph 19.2.6 or 20.2.4, so give it the image of the mons.'
-  run: ['kubectl -n {ns} get secret rook-ceph-mon -o jsonpath=''{.data.ceph-secret}'' | base64 -d | wc -c', 'kubectl -n {ns} get deploy -L ceph-version']
+  run: ['# if the Secret is missing: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', 'kubectl -n {ns} get secret rook-ceph-mon -o jsonpath=''{.data.ceph-secret}'' | base64 -d | wc -c', 'kubectl -n {ns} get deploy -L ceph-version']
   seen: '2026-08-22T00:00:55.098+0000 7dd2edbc8040 -1 monclient: keyring not found'
   source: https://github.com/ceph/ceph-csi/issues/6493
 - says: 'Structure needs cleaning'
@@ -1407,14 +1409,14 @@ messages:
   in: [rook-ceph-mon]
   means: the store of this mon is damaged on its disk; the other mons have the same data
   cure: Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Check the disk of the node. Without a quorum restore it from a mon that is whole.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status', 'kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide']
+  run: ['# if the others have a quorum, to have it replaced after one minute: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}}}''', '# when the new mon is in quorum, back to the default: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status']
   seen: 'Compaction error: Corruption: block checksum mismatch: expected 4038471299, got 3632190262  in /var/lib/ceph/mon/ceph-a/store.db/272775.sst'
   source: https://github.com/allenporter/k8s-gitops/issues/489
 - says: 'rocksdb: submit_transaction_sync error: Corruption'
   in: [rook-ceph-mon]
   means: the store of this mon is damaged, mostly by a power loss; the other mons have the same data
   cure: Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Without a quorum restore it from a mon that is whole.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status']
+  run: ['# if the others have a quorum, to have it replaced after one minute: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}}}''', '# when the new mon is in quorum, back to the default: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status']
   seen: 'rocksdb: submit_transaction_sync error: Corruption: block checksum mismatch'
   source: https://github.com/rook/rook/issues/5109
 - says: 'monclient(hunting): authenticate timed out after'
@@ -2183,7 +2185,7 @@ messages:
   lasts: true
   means: the object store has a securePort, but its gateway finds no usable certificate in its Secret
   cure: 'Restart rook-ceph-operator if the Secret was made after the object store: Rook looks at its type only once. Otherwise the lines above this one say what is wrong with the certificate. The Secret in spec.gateway.sslCertificateRef of the CephObjectStore must be of type kubernetes.io/tls, or hold certificate, chain and private key together under the key cert.'
-  run: ['kubectl -n {ns} get cephobjectstore -o jsonpath=''{.items[*].spec.gateway}''']
+  run: ['# if the Secret was made after the object store: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', 'kubectl -n {ns} get cephobjectstore -o jsonpath=''{.items[*].spec.gateway}''']
   seen: debug 2025-03-01T08:00:00.000+0000 7f1c2d3e4f00 -1 no ssl_certificate configured for ssl_port
   source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_asio_frontend.cc
 - says: 'failed to use ssl_certificate={file} as a private key'
@@ -2502,7 +2504,7 @@ messages:
   lasts: true
   means: 'the store of this mon is damaged, mostly by a power loss or a full disk; the other mons have the same data'
   cure: 'Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Without a quorum keep all folders below dataDirHostPath and follow the disaster recovery guide.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status']
+  run: ['# if the others have a quorum, to have it replaced after one minute: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}}}''', '# when the new mon is in quorum, back to the default: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status']
   seen: 'rocksdb: Corruption: CURRENT file does not end with newline'
   source: https://github.com/facebook/rocksdb/issues/8500
 - says: 'Corruption: file is too short ({bytes} bytes) to be an sstable'
@@ -2510,7 +2512,7 @@ messages:
   lasts: true
   means: 'the store of this mon is damaged, mostly by a power loss or a full disk; the other mons have the same data'
   cure: 'Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Without a quorum keep all folders below dataDirHostPath and follow the disaster recovery guide.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status']
+  run: ['# if the others have a quorum, to have it replaced after one minute: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}}}''', '# when the new mon is in quorum, back to the default: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status']
   seen: 'rocksdb: Corruption: file is too short (2487 bytes) to be an sstable'
   source: https://github.com/facebook/rocksdb/issues/8500
 - says: 'Corruption: Can''t access /{file}.sst'
@@ -2518,7 +2520,7 @@ messages:
   lasts: true
   means: 'the store of this mon is damaged, mostly by a power loss or a full disk; the other mons have the same data'
   cure: 'Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Without a quorum keep all folders below dataDirHostPath and follow the disaster recovery guide.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status']
+  run: ['# if the others have a quorum, to have it replaced after one minute: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}}}''', '# when the new mon is in quorum, back to the default: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status']
   seen: 'rocksdb: Corruption: Can''t access /000488.sst: IO error: No such file or directory'
   source: https://github.com/cockroachdb/cockroach/issues/20269
 - says: 'failed to encode map {epoch} with expected crc'
@@ -2627,7 +2629,7 @@ messages:
   lasts: true
   means: 'the store of this mon is damaged, mostly by a power loss or a full disk; the other mons have the same data'
   cure: 'Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Without a quorum keep all folders below dataDirHostPath and follow the disaster recovery guide.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status']
+  run: ['# if the others have a quorum, to have it replaced after one minute: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}}}''', '# when the new mon is in quorum, back to the default: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status']
   seen: 'rocksdb: Corruption: Bad table magic number: expected 9863518390377041911, found 0 in /var/lib/ceph/mon/ceph-a/store.db/001234.sst'
   source: https://github.com/canonical/hotsos/blob/main/hotsos/defs/scenarios/storage/ceph/ceph-osd/rocksdb_compaction_errors.yaml
 # OSDs, PGs and monitors, as people met them in the threads named
@@ -4134,7 +4136,7 @@ messages:
   lasts: true
   means: 'the store of this mon is damaged on its disk; the other mons have the same data'
   cure: 'Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Check the disk of the node. Without a quorum restore it from a mon that is whole.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status', 'kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide']
+  run: ['# if the others have a quorum, to have it replaced after one minute: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}}}''', '# when the new mon is in quorum, back to the default: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status']
   seen: 'Corruption: error in middle of record'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-mon.rst
 - says: 'Corruption: {count} missing files; e.g.:'
@@ -4142,7 +4144,7 @@ messages:
   lasts: true
   means: 'the store of this mon is damaged on its disk; the other mons have the same data'
   cure: 'Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Check the disk of the node. Without a quorum restore it from a mon that is whole.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status', 'kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide']
+  run: ['# if the others have a quorum, to have it replaced after one minute: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}}}''', '# when the new mon is in quorum, back to the default: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph quorum_status']
   seen: 'Corruption: 1 missing files; e.g.: /var/lib/ceph/mon/ceph-a/store.db/1234567.ldb'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-mon.rst
 - says: 'cluster_uuid file exists with value {old}, != our uuid'
@@ -4272,14 +4274,14 @@ messages:
   lasts: true
   means: 'the mgr module {module} needs the Python library {library}, which this image lacks'
   cure: 'Use the official image quay.io/ceph/ceph of the same release in spec.cephVersion.image. Disable the module if nobody needs it (spec.mgr.modules with enabled false).'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module ls']
+  run: ['# if nobody needs it, and spec.mgr.modules does not enable it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module disable {module}', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module ls']
   seen: 'Module ''restful'' has failed dependency: No module named ''pecan'''
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'Frontend assets not found at'
   lasts: true
   means: 'the image of the mgr holds the dashboard without its pages, as images that were built without them do'
   cure: 'Use the official image quay.io/ceph/ceph of the same release in spec.cephVersion.image, or set spec.dashboard.enabled of the CephCluster to false.'
-  run: ['kubectl -n {ns} get cephcluster {cluster} -o jsonpath=''{.spec.cephVersion.image}''']
+  run: ['# if nobody needs the dashboard: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dashboard":{"enabled":false}}}''', 'kubectl -n {ns} get cephcluster {cluster} -o jsonpath=''{.spec.cephVersion.image}''']
   seen: 'Module ''dashboard'' has failed dependency: Frontend assets not found at ''/usr/share/ceph/mgr/dashboard/frontend/dist'': incomplete build?'
   source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/dashboard/module.py
 - says: 'ALERTS_SMTP_ERROR'
@@ -6692,14 +6694,14 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the making of an OSD on this disk broke off earlier, so that it has a label but no OSD'
-  cure: 'Read in the line which disk it is. If "ceph osd metadata" names no OSD on it, wipe that disk and restart the operator, which prepares it again.'
+  cure: 'Read in the line which disk it is. If "ceph osd metadata" names no OSD on it, wipe that disk and restart the operator, which prepares it again. Wipe nothing if Ceph has forgotten OSDs that once ran: the monitors have then lost their store.'
   run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd metadata', 'lsblk -o NAME,SIZE,SERIAL,FSTYPE  # on {node}']
   seen: 'device /dev/sdb does not have all BlueStore data needed to be a valid OSD: [''{'', ''    "/dev/sdb": {'']'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/devices/raw/list.py
 - says: 'OSD::mkfs: have meta collection but no superblock'
   lasts: true
   means: 'the making of this OSD broke off halfway, and what is left on the disk cannot be continued'
-  cure: 'Make sure with "ceph osd tree" that this OSD was never up. Then wipe the disk and restart the operator, which prepares it again. If the OSD once held data, its superblock is lost: replace it once all PGs are active+clean without it.'
+  cure: 'Make sure with "ceph osd tree" that this OSD was never up. Then wipe the disk and restart the operator, which prepares it again. If the OSD once held data, its superblock is lost: replace it once all PGs are active+clean without it. Wipe nothing if Ceph has forgotten OSDs that once ran: the monitors have then lost their store.'
   run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd tree', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg stat']
   seen: 'OSD::mkfs: have meta collection but no superblock'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/osd/OSD.cc
@@ -7018,6 +7020,7 @@ failures:
   means: it was killed for memory
   cure: 'raise the OSD''s memory limit in spec.resources of the CephCluster, or free memory on its node'
   lacks: [PodLives]
+  run: ['# if the limit is lower, and no device set has its own: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"osd":{"limits":{"memory":"8Gi"}}}}}''']
   seen: OOMKilled
   source: https://kubernetes.io/docs/tasks/configure-pod-container/assign-memory-resource/
 - step: osd-start
@@ -7025,6 +7028,7 @@ failures:
   means: its disk is full to the last byte
   cure: 'add space first: grow the disk or PVC of the OSD, then restart it; delete nothing on the disk'
   lacks: [Space]
+  run: ['# when its disk or PVC has grown: kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}']
   seen: ' ** ERROR: osd init failed: (28) No space left on device'
   source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
 - step: osd-start
@@ -7040,6 +7044,7 @@ failures:
   means: its logical volume is not active on the node, as it may be after a reboot
   cure: activate the logical volumes on the node (vgchange -ay), then delete the pod; see to it that lvm2 does so at every boot (its services, and the filters in lvm.conf). Only if vgs does not show the volume group there, its disk is missing
   lacks: []
+  run: ['vgchange -ay  # on {node}', '# when the volumes are active: kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}']
   seen: 'stderr: failed to read label for /dev/ceph-839de169-4203-4156-811e-931a05741e95/osd-block-cec8622b-290f-49fd-84fa-29420d025686: (2) No such file or directory'
   source: https://github.com/rook/rook/issues/5027
 - step: osd-start
@@ -7048,6 +7053,7 @@ failures:
   cure: 'look for the disk on the host (lsblk, ceph-volume lvm list, ceph-volume raw list); if it is gone for good, replace the OSD by Rook''s procedure'
   lacks: []
   alone: true
+  run: ['lsblk -f  # on {node}', '# when the disk is back: kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', '# if it is gone for good: kubectl -n {ns} scale deployment rook-ceph-osd-{osd} --replicas=0', '# then, so that Ceph copies its data elsewhere: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}']
   seen: no disk found with OSD ID 3
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/spec.go
 - step: osd-start
@@ -7072,6 +7078,7 @@ failures:
   cure: kill the old ceph-osd process of this OSD on its node (pgrep -af ceph-osd, then kill the older one), or reboot the node. It belongs to a deleted pod, or to a container that the runtime lost at its restart. The new pod then starts by itself; no data is lost
   lacks: []
   alone: true
+  run: ['ps -o pid,lstart,args -C ceph-osd  # on {node}', '# for the older of two processes of osd.{osd}: kill <pid>  # on {node}']
   seen: bluestore(/var/lib/ceph/osd/ceph-1) _lock_fsid failed to lock /var/lib/ceph/osd/ceph-1/fsid (is another ceph-osd still running?)(11) Resource temporarily unavailable
   source: https://github.com/rook/rook/issues/7943
 - step: osd-start
@@ -7093,6 +7100,7 @@ failures:
   means: the monitors reject its key
   cure: 'compare the key in the OSD''s directory with the one of `ceph auth get`; a restart of its pod fetches the key again, unless this image cannot read keys of a newer Ceph'
   lacks: [OsdMap]
+  run: ['# if the keys differ: kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}']
   seen: ' ** ERROR: osd init failed: (1) Operation not permitted'
   source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
 - step: osd-start
@@ -7108,6 +7116,7 @@ failures:
   cure: 'look at the disk on the host (kernel log, SMART); if it is dead, replace the OSD by Rook''s procedure once its data is safe'
   lacks: []
   alone: true
+  run: ['dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]"  # on {node}', '# if the disk is dead: kubectl -n {ns} scale deployment rook-ceph-osd-{osd} --replicas=0', '# then, so that Ceph copies its data elsewhere: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}']
   seen: ' ** ERROR: osd init failed: (5) Input/output error'
   source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
 - step: osd-start
@@ -7116,6 +7125,7 @@ failures:
   cure: leave the OSD down while other copies recover, then recreate it; repair it only if its data has no other copy
   lacks: []
   alone: true
+  run: ['# if every PG is active without it: kubectl -n {ns} scale deployment rook-ceph-osd-{osd} --replicas=0', '# then, so that Ceph copies its data elsewhere: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}']
   seen: 'Corruption: error in middle of record'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-mon.rst
 objects:
