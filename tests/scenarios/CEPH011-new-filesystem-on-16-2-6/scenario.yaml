@@ -15,6 +15,7 @@ write:
     {"standbys": [{"name": "shared-a", "rank": -1, "state": "up:standby", "join_fscid": -1, "compat": {"incompat": {"feature_1": "base v0.20", "feature_9": "file layout v2", "feature_10": "snaprealm v2"}}}, {"name": "shared-b", "rank": -1, "state": "up:standby", "join_fscid": -1, "compat": {"incompat": {"feature_1": "base v0.20", "feature_9": "file layout v2", "feature_10": "snaprealm v2"}}}], "filesystems": [{"id": 1, "mdsmap": {"fs_name": "shared", "max_mds": 1, "in": [], "up": {}, "failed": [], "damaged": [], "info": {}, "flags_state": {"joinable": true}, "compat": {"incompat": {"feature_1": "base v0.20", "feature_9": "file layout v2", "feature_10": "snaprealm v2"}}}}]}
 expect:
   finds:
+  - {code: CEPH011, says: ['{"image":"quay.io/ceph/ceph:v16.2.6-20210918"}']}
   - code: CEPH011
     severity: critical
     says: ["it; mds.shared-a and mds.shared-b are standby", "Ceph 16.2.6 finds every MDS incompatible", "v16.2.6-20210918"]

@@ -42,6 +42,7 @@ write:
     2024-07-09T07:51:00.101Z E0709 07:51:00.101000       1 controller.go:199] error syncing 'apps/quota': error provisioning bucket: Provision: can't create ceph user: failed to get ceph user "obc-apps-quota": Get "http://rook-ceph-rgw-objects.rook-ceph.svc:80/admin/user?format=json": dial tcp 10.96.3.4:80: connect: connection refused, requeuing
 expect:
   finds:
+    - {code: CEPH018, says: ['| kubectl replace --force -f -']}
     - {code: CEPH018, id: CEPH018/ObjectBucketClaim/apps/no-class, severity: warning, says: [there is no StorageClass gold-buckets]}
     - {code: CEPH018, id: CEPH018/ObjectBucketClaim/apps/no-store, severity: warning, says: ['names the CephObjectStore "my-store", which does not exist']}
     - {code: CEPH018, id: CEPH018/ObjectBucketClaim/apps/no-provisioner, severity: warning, says: [the operator serves rook-ceph.ceph.rook.io/bucket, names ceph.rook.io/bucket]}

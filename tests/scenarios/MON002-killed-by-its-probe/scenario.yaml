@@ -6,4 +6,5 @@ happens:
     message: "Liveness probe failed: command timed out: ceph --admin-daemon /run/ceph/ceph-mon.c.asok mon_status"}
 expect:
   finds:
+    - {code: MON002, says: ['"failureThreshold":6']}
     - {code: MON002, severity: warning, says: ["the kubelet restarted it: its liveness probe failed", "timeoutSeconds 10"]}

@@ -13,6 +13,7 @@ write:
     2024-07-09T07:50:00.101Z The keyring does not match the existing keyring in /var/lib/rook/mon-b/data/keyring. You may need to delete the contents of dataDirHostPath on the host from a previous deployment.
 expect:
   finds:
+    - {code: MON005, says: ['mv -T /var/lib/rook/mon-b/data /var/lib/rook/mon-b/data.old  # on birch-w2']}
     - {"code": "MON005", "id": "MON005/Deployment/rook-ceph/rook-ceph-mon-b", "severity": "warning", "says": ["data of another cluster in", "keyring does not match", "find out which cluster is needed"]}
   roots: ["MON005"]
   below: {"MON004": "MON005", "MON002": "MON005"}

@@ -6,5 +6,6 @@ patch:
     merge: {spec: {mon: {count: 1}}}
 expect:
   finds:
+    - {code: MON008, says: ['{"mon":{"count":3}}']}
     - {code: MON008, id: "MON008/CephCluster/rook-ceph/rook-ceph#count", severity: warning, says: ["a single monitor"]}
   roots: [MON008]

@@ -8,6 +8,7 @@ write:
 expect:
   verdict: "critical"
   finds:
+    - {code: MON009, says: ['crictl rmi --prune  # on birch-w1']}
     - {"code": "MON009", "id": "MON009/Deployment/rook-ceph/rook-ceph-mon-a#MON_DISK_CRIT", "severity": "critical", "says": ["mon.a has 4% avail", "on node birch-w1"]}
     - {"code": "MON009", "id": "MON009/Deployment/rook-ceph/rook-ceph-mon-b#MON_DISK_LOW", "severity": "warning"}
     - {"code": "MON009", "id": "MON009/Deployment/rook-ceph/rook-ceph-mon-c#MON_DISK_LOW"}

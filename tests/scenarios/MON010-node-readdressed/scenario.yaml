@@ -14,6 +14,7 @@ write:
     2026-10-21T10:38:00.103Z debug 2026-10-21T10:38:00.102+0000 7fb09d29c6c0 -1 unable to bind monitor to [v2:192.168.60.13:3300/0,v1:192.168.60.13:6789/0]
 expect:
   finds:
+    - {code: MON010, says: ['ip address add 192.168.60.13/']}
     - {"code": "MON010", "id": "MON010/Deployment/storage/rook-ceph-mon-b", "severity": "warning", "says": ["address of mon.b (192.168.60.13) is no address of node larch2 any more", "Cannot assign requested address"]}
   below: {"MON004": "MON010", "MON011": "MON010", "MON002": "MON010"}
   silent: ["MON007", "MON005"]

@@ -10,4 +10,6 @@ patch:
   - {path: namespaces/rook-ceph/core/pods.yaml, name: rook-ceph-osd-*, set: {/spec/nodeName: elm-01}}
   - {path: namespaces/rook-ceph/core/pods.yaml, name: rook-ceph-mds-*, set: {/spec/nodeName: elm-01}}
 expect:
+  finds:
+  - {code: MON008, says: ['rollout restart deployment rook-ceph-operator']}
   silent: [NET012]

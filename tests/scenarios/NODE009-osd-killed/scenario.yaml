@@ -7,4 +7,4 @@ patch:
       /status/containerStatuses/0/restartCount: 4
       /status/containerStatuses/0/lastState: {terminated: {exitCode: 137, reason: OOMKilled, startedAt: '2024-07-09T07:10:00Z', finishedAt: '2024-07-09T07:31:00Z'}}
 expect:
-  finds: [{code: NODE009, id: "NODE009/Pod/rook-ceph/rook-ceph-osd-3@birch-w1#osd", severity: warning, says: [was OOMKilled (limit 4Gi), OOMKilled]}]
+  finds: [{code: NODE009, says: ['patch cephcluster']}, {code: NODE009, id: "NODE009/Pod/rook-ceph/rook-ceph-osd-3@birch-w1#osd", severity: warning, says: [was OOMKilled (limit 4Gi), OOMKilled]}]

@@ -42,6 +42,7 @@ add:
       phase: Pending
 expect:
   finds:
+  - {code: OSD012, says: ['/volumeClaimTemplates/0/spec/storageClassName']}
   - code: OSD012
     severity: warning
     says:

@@ -13,6 +13,7 @@ write:
     failed to fetch mon config (--no-mon-config to skip)
 expect:
   finds:
+  - {code: OSD013, says: ['# if it was purged: kubectl -n rook-ceph delete deployment rook-ceph-osd-4']}
   - code: OSD013
     id: OSD013/Deployment/rook-ceph/rook-ceph-osd-4
     severity: warning

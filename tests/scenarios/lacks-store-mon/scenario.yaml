@@ -8,4 +8,6 @@ write: {namespaces/rook-ceph/pods/rook-ceph-mon-b-qq6px74qmw-4kdnj/mon/mon/logs/
 
     '}
 expect:
+  finds:
+  - {code: MON004, says: ['{"mon":{"timeout":"60s"}}']}
   roots: [MON004]
