@@ -2,6 +2,7 @@
 
 pub(crate) mod alone;
 pub mod backend_missing;
+mod by_hand;
 pub(crate) mod clash;
 mod class_missing;
 pub mod client_fenced;
@@ -63,12 +64,14 @@ use jiff::{SignedDuration, Timestamp};
 use self::alone::{is_ours, served_family};
 use self::clash::Clash;
 use crate::check::{ObjectRef, Remedy};
+use crate::checks::opr::{restart, upgrade};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Kind, Settled, both, kinds};
 use crate::lang::{Listed, listed};
 use crate::objects::kube::{Container, ContainerStatus, DaemonSet, Meta, Pod, StorageClass, Template, condition};
 use crate::products::ceph_csi::{MANAGER, family};
 use crate::say;
+use crate::shell::quoted;
 
 /// A Deployment or DaemonSet that serves a Ceph CSI driver: the controller, or the node plugin.
 #[derive(Clone, Copy)]
@@ -251,10 +254,11 @@ pub(crate) fn maker(facts: &Facts<'_>) -> Result<Remedy, Gap> {
     if facts.csi_deployments()?.iter().any(|deployment| deployment.metadata.name == MANAGER) {
         return Ok(Remedy::open(say!("read the status of the Driver and the log of the ceph-csi-operator: they say why the driver is not deployed (for example, a CSIDriver of the same name belongs to another installation)"))
             .command(format!("kubectl -n {ns} get drivers.csi.ceph.io -o yaml"))
-            .command(format!("kubectl -n {ns} logs deployment/{MANAGER} --tail=100")));
+            .command(format!("kubectl -n {ns} logs deployment/{MANAGER} --tail=100"))
+.later("if they name no error", &format!("kubectl -n {ns} rollout restart deployment {MANAGER}")));
     }
     Ok(Remedy::open(say!("restart the Rook operator: it then deploys the drivers, or its log says why it cannot"))
-        .command(format!("kubectl -n {ns} rollout restart deployment rook-ceph-operator"))
+        .command(restart(ns))
         .command(format!("kubectl -n {ns} logs deployment/rook-ceph-operator | grep -i csi")))
 }
 
@@ -288,6 +292,34 @@ pub(crate) fn configure(ns: &str, data: &str) -> String {
     format!("kubectl -n {ns} patch configmap rook-ceph-operator-config --type merge -p '{{\"data\":{{{data}}}}}'")
 }
 
+/// The command that recreates a StorageClass with this change, as none of its fields can be changed. Its volumes stay.
+pub(crate) fn class_anew(class: &str, change: &serde_json::Value) -> String {
+    format!("{} | kubectl replace --force -f -", class_with(class, change))
+}
+
+/// The command that prints a StorageClass with this change.
+fn class_with(class: &str, change: &serde_json::Value) -> String {
+    let change = quoted(&change.to_string());
+    format!("kubectl patch storageclass {class} --type merge -p {change} --dry-run=client -o yaml")
+}
+
+/// Adds how the controller plugins of the ceph-csi-operator leave the host network, in the releases where that is known.
+pub(crate) fn off_host_network(remedy: Remedy, ns: &str, version: Option<Version>, clash: &Clash<'_>) -> Remedy {
+    const WHEN: &str = "if pods reach monitors and OSDs from the pod network";
+    match version {
+        Some(version) if version >= (1, 20, 0) => {
+            clash.plugins().filter(Plugin::is_controller).fold(remedy, |remedy, plugin| {
+                let patch = r#"--type merge -p '{"spec":{"controllerPlugin":{"hostNetwork":false}}}'"#;
+                remedy.later(WHEN, &format!("kubectl -n {ns} patch drivers.csi.ceph.io {} {patch}", plugin.driver()))
+            })
+        }
+        Some(version) if version < (1, 18, 3) => {
+            remedy.later(WHEN, &configure(ns, r#""ROOK_ENFORCE_HOST_NETWORK":"false""#))
+        }
+        _ => remedy,
+    }
+}
+
 /// What ends a clash of metrics ports in the layout of the ceph-csi-operator, where a Driver has one port for both
 /// its plugins.
 pub(crate) fn without_liveness(ns: &str, version: Option<Version>, clash: &Clash<'_>) -> Remedy {
@@ -302,11 +334,11 @@ pub(crate) fn without_liveness(ns: &str, version: Option<Version>, clash: &Clash
             "upgrade Rook to v1.18.3 or later, which no longer sets `liveness` on the Drivers. Until then take the controller plugins off the host network (ROOK_ENFORCE_HOST_NETWORK), but only if pods reach monitors and OSDs from the pod network: this moves every other pod of Rook as well. Do not edit a Driver: Rook overwrites it"
         ),
     };
-    let remedy = Remedy::proved(summary)
-        .command(format!("kubectl -n {ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml"));
+    let remedy = Remedy::proved(summary);
     // Before that Rook writes it back.
     if version.is_none_or(|version| version < (1, 18, 3)) {
-        return remedy;
+        let remedy = remedy.later("by Rook's upgrade guide, to v1.18.3 or later", &upgrade(ns, "<release>"));
+        return off_host_network(remedy, ns, version, clash);
     }
     let drivers: BTreeSet<&str> = clash.plugins().map(|plugin| plugin.driver()).collect();
     drivers.into_iter().fold(remedy, |remedy, driver| {

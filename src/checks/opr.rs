@@ -45,6 +45,16 @@ pub(crate) fn operator_object(facts: &Facts<'_>) -> Result<ObjectRef, Gap> {
     Ok(ObjectRef::new(kinds::DEPLOYMENT, &facts.cluster()?.operator_ns, OPERATOR))
 }
 
+/// The command that restarts the operator, which then reconciles everything anew.
+pub(crate) fn restart(ns: &str) -> String {
+    format!("kubectl -n {ns} rollout restart deployment {OPERATOR}")
+}
+
+/// The command that gives the operator another release of Rook.
+pub(crate) fn upgrade(ns: &str, release: &str) -> String {
+    format!("kubectl -n {ns} set image deployment/{OPERATOR} {OPERATOR}=docker.io/rook/ceph:{release}")
+}
+
 /// The ConfigMap of the operator's settings; what it holds goes before the environment.
 pub(crate) const OPERATOR_CONFIG: &str = "rook-ceph-operator-config";
 

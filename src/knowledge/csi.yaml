@@ -50,7 +50,7 @@ messages:
 - says: 'error fetching configuration for cluster ID "{id}"'
   means: the file config.json with the Ceph clusters is not in the CSI pod
   cure: 'Restart rook-ceph-operator, which writes ConfigMap ceph-csi-config (classic CSI: rook-ceph-csi-config) for each CephCluster; then restart the CSI pods.'
-  run: ['kubectl -n {operator_ns} get configmap ceph-csi-config rook-ceph-csi-config']
+  run: ['kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', 'kubectl -n {operator_ns} get configmap ceph-csi-config rook-ceph-csi-config']
   seen: 'error fetching configuration for cluster ID "rook-ceph": open /etc/ceph-csi-config/config.json: no such file or directory'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/csiconfig.go
 # The same where ceph-csi was installed without Rook, so that a person writes the configuration
@@ -72,7 +72,7 @@ messages:
   if: ['CephCluster no spec']
   means: the key in the CSI secret is not the one that Ceph has for this user
   cure: 'Write userID (without the prefix client.) and userKey into the Secret that the StorageClass names, as "ceph auth get" prints them. Then restart the pods of the driver.'
-  run: ['ceph auth ls', 'kubectl get storageclass -o yaml']
+  run: ['kubectl get storageclass -o yaml | grep -- -secret-name', '# with the key that ceph auth get-key prints: kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userKey":"<key>"}}''']
   seen: 'failed to get connection: connecting failed: rados: ret=-13, Permission denied'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go
 - says: 'connecting failed: rados: ret=-1, Operation not permitted'
@@ -93,7 +93,7 @@ messages:
   lasts: true
   means: 'the driver is told to take its topology from node labels (--domainlabels) that the node does not have'
   cure: 'If you want no topology, take the labels out of topology.domainLabels in the values of the chart, or --domainlabels out of the manifest; else give every node these labels. The chart ceph-csi-rbd 3.12.0 sets them unasked: upgrade it to 3.12.1 or later.'
-  run: ['kubectl get nodes --show-labels']
+  run: ['# if you want topology, for each label and node: kubectl label node {node} <label>=<value>', 'kubectl get nodes --show-labels']
   seen: 'missing domain labels [failure-domain/region failure-domain/zone] on node "w1"'
   source: https://github.com/ceph/ceph-csi/issues/4775
 - says: 'error mounting ceph root: {...}modprobe [ceph]'
@@ -114,7 +114,7 @@ messages:
 - says: 'connecting failed: rados: ret=-13, Permission denied'
   means: the key in the CSI secret is not the one that Ceph has for this user
   cure: Restart rook-ceph-operator, which writes the secrets rook-csi-* again, then delete the CSI pod. For an external cluster run the import script again. A secret of your own needs the key from "ceph auth get-key".
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth ls', 'kubectl -n {ns} get secrets']
+  run: ['# if the StorageClass names Rook''s secrets: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', '# for a secret of your own: kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userKey":"<key>"}}''']
   seen: 'failed to get connection: connecting failed: rados: ret=-13, Permission denied'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go
 - says: 'connecting failed: rados: ret=-13'
@@ -122,7 +122,7 @@ messages:
   lasts: true
   means: 'the key in the CSI secret is not the one that Ceph has for this user'
   cure: 'Run create-external-cluster-resources.py on the external cluster again and import its output, which writes the CSI secrets anew. Then delete the CSI pod.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth ls', 'kubectl -n {ns} get secrets']
+  run: ['# on the provider, with the flags of the first import: python3 create-external-cluster-resources.py --rbd-data-pool-name <pool> --namespace {ns} --format bash', '# here, after pasting what that prints: . import-external-cluster.sh', '# if the import says that the secret exists, and leaves it: kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userKey":"<key>"}}''']
   seen: 'failed to get connection: connecting failed: rados: ret=-13, Permission denied'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go'
 - says: 'connecting failed: rados: ret=-1, Operation not permitted'
@@ -152,6 +152,12 @@ messages:
   run: ['kubectl get net-attach-def -A -o yaml', 'kubectl -n {ns} get pods -l app=rook-ceph-osd -o yaml']
   seen: 'failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go'
+- says: 'resize volume "{volume}" by resizer "{prefix}.{family}.csi.ceph.com"{...}provided secret is empty'
+  means: the volume names no secret for expanding, since its StorageClass had none when the volume was made
+  cure: 'Set spec.csi.controllerExpandSecretRef of the PersistentVolume to the name and namespace of the secret (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner). For new volumes recreate the StorageClass with csi.storage.k8s.io/controller-expand-secret-name and -namespace.'
+  run: ['# if the volume uses Rook''s secrets: kubectl patch pv {volume} --type merge -p ''{"spec":{"csi":{"controllerExpandSecretRef":{"name":"rook-csi-{family}-provisioner","namespace":"{ns}"}}}}''']
+  seen: 'resize volume "pvc-1" by resizer "rook-ceph.rbd.csi.ceph.com" failed: rpc error: code = Internal desc = provided secret is empty'
+  source: https://github.com/rook/rook/issues/5379
 - says: 'resize volume{...}provided secret is empty'
   means: the volume names no secret for expanding, since its StorageClass had none when the volume was made
   cure: 'Set spec.csi.controllerExpandSecretRef of the PersistentVolume to the name and namespace of the secret (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner). For new volumes recreate the StorageClass with csi.storage.k8s.io/controller-expand-secret-name and -namespace.'
@@ -261,7 +267,7 @@ messages:
 - says: 'rbd image {image} is still being used'
   means: another node still has the image open, often one that crashed or lost its network
   cure: Delete the old pod on the node that "rbd status" shows as watcher. If that node is dead for certain, taint it with node.kubernetes.io/out-of-service or block its address with "ceph osd blocklist add"; never while it may still write.
-  run: ['kubectl get volumeattachment', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {image}', '# if the node of that watcher is powered off for certain: kubectl taint nodes <node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute']
   seen: 'rpc error: code = Internal desc = rbd image replicapool/csi-vol-11111111-2222-3333-4444-555555555555 is still being used'
   source: https://github.com/ceph/ceph-csi/issues/4375
 - says: 'RBD image feature set mismatch'
@@ -381,13 +387,13 @@ messages:
 - says: could not insert 'ceph'
   means: the container cannot load the kernel module ceph on this node; its modprobe is often older than the modules of the node
   cure: Load the module on the node itself with "modprobe ceph", and write ceph into /etc/modules-load.d/ceph.conf, so that it is loaded at every boot. Then delete the node plugin pod. If modprobe fails there too, reinstall the package linux-modules of the running kernel, or sign the module for Secure Boot.
-  run: ['kubectl get nodes -o wide']
+  run: ['modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf  # on {node}']
   seen: 'modprobe failed (an error (exit status 1) occurred while running modprobe args: [ceph]): "modprobe: ERROR: could not insert ''ceph'': Exec format error\n"'
   source: https://github.com/canonical/microk8s/issues/4362
 - says: could not insert 'rbd'
   means: the container cannot load the kernel module rbd on this node; its modprobe is often older than the modules of the node
   cure: Load the module on the node itself with "modprobe rbd", and write rbd into /etc/modules-load.d/ceph.conf, so that it is loaded at every boot. Then delete the node plugin pod. If modprobe fails there too, reinstall the package linux-modules of the running kernel, or sign the module for Secure Boot.
-  run: ['kubectl get nodes -o wide']
+  run: ['modprobe rbd && echo rbd >> /etc/modules-load.d/ceph.conf  # on {node}']
   seen: 'modprobe failed (an error (exit status 1) occurred while running modprobe args: [rbd]): "modprobe: ERROR: could not insert ''rbd'': Exec format error\n"'
   source: https://github.com/canonical/microk8s/issues/4362
 - says: 'Module ceph not found in directory'
@@ -608,7 +614,7 @@ messages:
 - says: 'mount error 13 = Permission denied'
   means: 'Ceph refuses the CephFS user of the node plugin: wrong key, or no rights on this path or file system'
   cure: Restart rook-ceph-operator, which repairs its own CSI users. Give a user of your own (name= in the message) mds "allow rw", osd "allow rw tag cephfs *=*" and mon "allow r". After a restore or an import put its key into the secret again.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth ls']
+  run: ['# if the user is one of Rook''s: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth ls']
   seen: 'mount error 13 = Permission denied'
   source: https://github.com/ceph/ceph-csi/issues/4086
 - says: 'mount error 13 ='
@@ -671,6 +677,13 @@ messages:
 
 # Workloads of the CSI operator
 - says: 'OOMKilled'
+  in: ['ceph-csi-controller-manager']
+  means: the ceph-csi-operator needs more memory than its limit allows
+  cure: Raise the memory limit of its container manager, also in the chart or manifest that installs it. Drivers that run go on meanwhile.
+  run: ['kubectl -n {operator_ns} set resources deployment ceph-csi-controller-manager -c manager --limits=memory=512Mi']
+  seen: 'manager terminated: OOMKilled (exit code 137)'
+  source: https://github.com/rook/rook/issues/16962
+- says: 'OOMKilled'
   in: [csi-, rook-ceph., ceph-csi]
   means: the memory limit of this CSI container is too small for the number of volumes
   cure: 'Raise the limit: resources of controllerPlugin or nodePlugin in the Driver, container plugin; in Rook 1.19 and earlier CSI_CEPHFS_PROVISIONER_RESOURCE, CSI_RBD_PROVISIONER_RESOURCE and the keys ending in PLUGIN_RESOURCE of ConfigMap rook-ceph-operator-config. The pods restart by themselves.'
@@ -686,7 +699,7 @@ messages:
 - says: 'error looking up service account {where}/{account}: serviceaccount'
   means: 'ServiceAccount {account}, which the pods need, does not exist in namespace {where}'
   cure: 'For names with ctrlplugin-sa or nodeplugin-sa install the Helm chart ceph-csi-drivers with Rook''s values (Rook 1.20), or apply csi-operator.yaml. For names with rook-csi- or rook-ceph- apply common.yaml of your release or upgrade the chart rook-ceph or rook-ceph-cluster. The pods follow by themselves.'
-  run: ['kubectl -n {where} get serviceaccounts']
+  run: ['# without Helm, in the namespace rook-ceph, for rook-csi- and rook-ceph-: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', '# the same for ctrlplugin-sa and nodeplugin-sa: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', '# with Helm from Rook 1.20, if that chart is not installed: helm -n {operator_ns} upgrade --install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/charts/ceph-csi-drivers/values.yaml']
   seen: 'Error creating: pods "rook-ceph.rbd.csi.ceph.com-ctrlplugin-6ffb4b774-" is forbidden: error looking up service account rook-ceph/ceph-csi-rbd-ctrlplugin-sa: serviceaccount "ceph-csi-rbd-ctrlplugin-sa" not found'
   source: https://github.com/rook/rook/issues/17644
 - says: no matches for csiaddons.openshift.io/
@@ -714,7 +727,7 @@ messages:
 - says: 'Failed loading CephConnection'
   means: the ClientProfile names a CephConnection that does not exist
   cure: Restart rook-ceph-operator, which writes the CephConnection of each CephCluster once its monitors have quorum. For a ClientProfile of your own correct spec.cephConnectionRef.name.
-  run: ['kubectl -n {operator_ns} get cephconnections.csi.ceph.io,clientprofiles.csi.ceph.io']
+  run: ['kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', 'kubectl -n {operator_ns} get cephconnections.csi.ceph.io,clientprofiles.csi.ceph.io']
   seen: 'Failed loading CephConnection {"controller": "clientprofile"}'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
 - says: 'image set config map'
@@ -738,11 +751,18 @@ messages:
   source: https://github.com/rook/rook/issues/17696
 
 # Registration of the driver on a node
+- says: 'driver name {prefix}.{family}.csi.ceph.com not found in the list of registered CSI drivers'
+  means: the node plugin of this driver does not run on this node, mostly because of a taint that it does not tolerate, or it is not registered there
+  cure: 'Add the taint of this node to CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config (from Rook 1.20: tolerations in the Driver resource), or remove the taint, if no node plugin pod runs there. If one runs, delete it, so that it registers again.'
+  run: ['kubectl -n {operator_ns} get pods --field-selector spec.nodeName={node}', '# if its node plugin runs there: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-{family}plugin,{prefix}.{family}.csi.ceph.com-nodeplugin)''', '# if none does, and the taint is not wanted: kubectl taint nodes {node} <key>-']
+  seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
+  source: https://github.com/rook/rook/issues/8791
 - says: 'not found in the list of registered CSI drivers'
+  unless: 'driver name {prefix}.{family}.csi.ceph.com not found'
   means: the node plugin of this driver does not run on this node, mostly because of a taint that it does not tolerate, or it is not registered there
   cure: 'Add the taint of this node to CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config (from Rook 1.20: tolerations in the Driver resource), or remove the taint, if no node plugin pod runs there. If one runs, delete it, so that it registers again.'
   run: ['kubectl -n {operator_ns} get pods -o wide', 'kubectl get csinode -o custom-columns=NODE:.metadata.name,DRIVERS:.spec.drivers[*].name']
-  seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
+  seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/issues/8791
 - says: 'globalmount does not exist on node'
   means: the CSI driver looks for volumes in another directory than the kubelet of this node
@@ -960,12 +980,20 @@ messages:
   source: https://github.com/ceph/ceph-csi/issues/2104
 
 # Mounts of CephFS and file systems on RBD
+- says: 'mon_addr={monitors}:3300,'
+  unless: 'ms_mode='
+  lasts: true
+  means: 'this CephFS mount goes to port 3300 of the monitors, where only the newer protocol msgr2 is spoken, but it lacks the option ms_mode that turns it on'
+  cure: 'Set the kernel mount option ms_mode=prefer-crc (with encryption ms_mode=secure) in spec.csi.cephfs.kernelMountOptions of the CephCluster; since Rook 1.20 also as kernelMountOptions of the CephFS Driver or in the chart ceph-csi-drivers. Restart rook-ceph-operator, so that every ClientProfile gets it. The kernel of the nodes must be 5.11 or newer.'
+  run: ['# without encryption, if no other options are set there: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''', '# with encryption: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=secure"}}}}''', '# then: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
+  seen: 'mount args: [-t ceph csi-cephfs-node@1b2c.myfs=/volumes/csi/csi-vol-1/2 /var/lib/kubelet/globalmount -o mon_addr=192.0.2.5:3300/192.0.2.6:3300,secretfile=/tmp/csi/keys/keyfile-4,_netdev] stderr: mount error: no mds (Metadata Server) is up'
+  source: https://github.com/rook/rook/issues/16369
 - says: 'mount args: [-t ceph {monitors}:3300:/'
   unless: 'ms_mode='
   lasts: true
   means: 'this CephFS mount goes to port 3300 of the monitors, where only the newer protocol msgr2 is spoken, but it lacks the option ms_mode that turns it on'
   cure: 'Set the kernel mount option ms_mode=prefer-crc (with encryption ms_mode=secure) in spec.csi.cephfs.kernelMountOptions of the CephCluster; since Rook 1.20 also as kernelMountOptions of the CephFS Driver or in the chart ceph-csi-drivers. Restart rook-ceph-operator, so that every ClientProfile gets it. The kernel of the nodes must be 5.11 or newer.'
-  run: ['kubectl -n {operator_ns} get clientprofiles.csi.ceph.io -o yaml', 'kubectl -n {ns} get cephcluster -o jsonpath=''{.items[*].spec.csi}''']
+  run: ['# without encryption, if no other options are set there: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''', '# with encryption: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=secure"}}}}''', '# then: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.98.7.250:3300,10.98.7.251:3300:/volumes/csi/csi-vol-1/2 /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/3/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-4,mds_namespace=myfs,_netdev] stderr: mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/issues/16369
 - says: 'mount args: [-t ceph {...},discard'
@@ -1090,7 +1118,7 @@ messages:
   lasts: true
   means: 'the role in Vault does not allow the ServiceAccount that asks for the key'
   cure: 'Add the ServiceAccounts of the CSI pods, or of the OSDs if those ask, to bound_service_account_names of the role in Vault. They have other names since Rook 1.20.'
-  run: ['kubectl -n {operator_ns} get pods -o custom-columns=NAME:.metadata.name,ACCOUNT:.spec.serviceAccountName']
+  run: ['# in Vault, with the accounts that it has now and the new ones: vault write auth/kubernetes/role/<role> bound_service_account_names=<accounts>', 'kubectl -n {operator_ns} get pods -o custom-columns=NAME:.metadata.name,ACCOUNT:.spec.serviceAccountName']
   seen: 'failed connecting to Vault: Error making API request. URL: PUT https://vault.example.com:8200/v1/auth/kubernetes/login Code: 403. Errors: * service account name not authorized'
   source: https://github.com/hashicorp/vault-plugin-auth-kubernetes/blob/main/path_login.go
 - says: 'access denied to Ceph MGR-based rbd commands'
@@ -1162,13 +1190,13 @@ messages:
   weak: true
   means: 'the definitions (CRDs) of VolumeSnapshots are missing or too old, so no snapshots can be taken'
   cure: 'Install the CRDs and the snapshot-controller of external-snapshotter; Rook brings neither. Volumes work without them.'
-  run: ['kubectl get crd volumesnapshots.snapshot.storage.k8s.io']
+  run: ['# in the release of the image csi-snapshotter: kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', '# then: kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''']
   seen: 'Failed to watch *v1.VolumeSnapshotContent: failed to list *v1.VolumeSnapshotContent: the server could not find the requested resource (get volumesnapshotcontents.snapshot.storage.k8s.io)'
   source: https://github.com/rook/rook/issues/9083
 - says: 'Exiting due to failure to ensure CRDs exist during startup'
   means: 'the snapshot-controller does not find the definitions (CRDs) of VolumeSnapshots that it needs'
   cure: 'Install the CRDs of the same release of external-snapshotter as the snapshot-controller, with those of group snapshots if its feature gate is on.'
-  run: ['kubectl get crd -o name']
+  run: ['# in the release of the snapshot-controller: kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''']
   seen: 'Exiting due to failure to ensure CRDs exist during startup: Failed to list v1 volumesnapshots with error=the server could not find the requested resource'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/cmd/snapshot-controller/main.go
 - says: 'failed to take snapshot {snapshot} without a snapshot class'
@@ -1734,14 +1762,14 @@ messages:
   lasts: true
   means: 'the CSI secret has the Ceph user as client.{user}, and ceph-csi puts client. before it once more'
   cure: 'Write only {user} into userID of the secret (adminID in those of old CephFS drivers), without a line break at its end. The volume is tried again by itself.'
-  run: ['kubectl -n {ns} get secrets', 'kubectl get storageclass -o yaml']
+  run: ['kubectl get storageclass -o yaml | grep -- -secret-name', '# for the secret that the StorageClass names: kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userID":"{user}"}}''']
   seen: 'an error (exit status 1) occurred while running rbd args: [--id client.admin -m 192.0.2.5:6789 --keyfile=***stripped*** map kube/csi-vol-1 --device-type krbd]'
   source: 'https://github.com/ceph/ceph-csi/issues/996'
 - says: '-o name=client.{user},secret'
   lasts: true
   means: 'the CSI secret has the Ceph user as client.{user}, and ceph-csi puts client. before it once more'
   cure: 'Write only {user} into userID of the secret (adminID in those of old CephFS drivers), without a line break at its end. The volume is tried again by itself.'
-  run: ['kubectl -n {ns} get secrets', 'kubectl get storageclass -o yaml']
+  run: ['kubectl get storageclass -o yaml | grep -- -secret-name', '# for the secret that the StorageClass names: kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userID":"{user}"}}''']
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 192.0.2.5:6789:/volumes/csi/csi-vol-1/2 /var/lib/kubelet/plugins/kubernetes.io/csi/cephfs.csi.ceph.com/3/globalmount -o name=client.admin,secretfile=/tmp/csi/keys/keyfile-4,mds_namespace=cephfs,_netdev] stderr: mount error 13 = Permission denied'
   source: 'https://github.com/ceph/ceph-csi/issues/996'
 - says: 'couldn''t find entity name: client.client.{user}'
@@ -1760,6 +1788,14 @@ messages:
   source: 'https://github.com/rook/rook/issues/4494'
 
 # Volumes made by hand, full pools and what is left behind
+- says: 'failed to decode CSI identifier'
+  lasts: true
+  if: ['Object spec.csi.volumeHandle']
+  means: 'the volume or snapshot was made by hand: its handle is not one of ceph-csi, so the driver can mount it, but not delete, enlarge or copy it'
+  cure: 'Set persistentVolumeReclaimPolicy: Retain in such a PersistentVolume; look after its image in Ceph itself, for example with "rbd resize". If the object hangs in Terminating and no pod uses it, remove its finalizer external-provisioner.volume.kubernetes.io/finalizer; the data stays in Ceph.'
+  run: ['kubectl patch pv {object} -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', '# if it hangs in Terminating and no pod uses it: kubectl patch pv {object} -p ''{"metadata":{"$deleteFromPrimitiveList/finalizers":["external-provisioner.volume.kubernetes.io/finalizer"]}}''']
+  seen: 'rpc error: code = Internal desc = invalid VolumeID: error decoding volume ID (failed to decode CSI identifier, string underflow) (my-image)'
+  source: 'https://github.com/ceph/ceph-csi/issues/6489'
 - says: 'failed to decode CSI identifier'
   lasts: true
   means: 'the volume or snapshot was made by hand: its handle is not one of ceph-csi, so the driver can mount it, but not delete, enlarge or copy it'
@@ -2674,6 +2710,7 @@ messages:
   lasts: true
   means: 'the CSI plugin cannot load the kernel module ceph on this node: the kernel lacks it, the node hides it (k3d, strict snaps), or it is built in, which ceph-csi before 3.10.2 does not see'
   cure: 'Run "modprobe ceph" on the node itself. If that works, add ceph to /etc/modules-load.d, so that it is loaded at every start. If the module does not exist, install the package with the further kernel modules (linux-modules-extra on Ubuntu) or another kernel. If it is built in, update ceph-csi.'
+  run: ['modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf  # on {node}']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = an error (exit status 1) occurred while running modprobe args: [ceph]'
   source: https://github.com/ceph/ceph-csi/issues/4376
 - says: 'failed to decrypt DEK: cipher: message authentication failed'
@@ -2991,6 +3028,13 @@ messages:
   run: ['kubectl get volumegroupreplication -A -o yaml']
   seen: 'PersistentVolumeClaim is part of the group(db/vgr-1) using matching label selector. Remove label from PersistentVolumeClaim (db/data-0) to allow deletion'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/volumegroupreplication_controller.go
+- says: 'mon_addr={monitors}:6789,{...}ms_mode='
+  lasts: true
+  means: 'this CephFS mount goes to port 6789 of the monitors, where only the older protocol is spoken, but asks with ms_mode for the newer one'
+  cure: 'Remove ms_mode from spec.csi.cephfs.kernelMountOptions of the CephCluster and from mountOptions of the StorageClass. If the cluster has requireMsgr2 or encryption, keep it: then the monitors must stand with port 3300 in ConfigMap rook-ceph-mon-endpoints, which Rook writes when a monitor is replaced.'
+  run: ['kubectl -n {ns} get cm rook-ceph-mon-endpoints -o yaml', 'kubectl -n {ns} get cephcluster -o jsonpath=''{.items[*].spec.csi}''']
+  seen: 'mount args: [-t ceph csi-cephfs-node@1b2c.myfs=/volumes/csi/csi-vol-1/2 /var/lib/kubelet/globalmount -o mon_addr=192.0.2.5:6789/192.0.2.6:6789,secretfile=/tmp/csi/keys/keyfile-4,ms_mode=prefer-crc,_netdev] stderr: mount error: no mds (Metadata Server) is up'
+  source: https://github.com/rook/rook/issues/15223
 - says: 'mount args: [-t ceph {monitors}:6789:/{...}ms_mode='
   lasts: true
   means: 'this CephFS mount goes to port 6789 of the monitors, where only the older protocol is spoken, but asks with ms_mode for the newer one'
@@ -3055,7 +3099,7 @@ messages:
   lasts: true
   means: 'node {node} has the taint {value}, and if the driver does not tolerate it, no pod of its node plugin runs there'
   cure: 'Give the node plugin a toleration for the taint: drivers.*.nodePlugin.tolerations in the values of the chart ceph-csi-drivers (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS of ConfigMap rook-ceph-operator-config; chart ceph-csi-rbd: nodeplugin.tolerations). A plugin that started before the taint came went on running until its first restart.'
-  run: ['kubectl get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints[*].key', 'kubectl get csinode -o custom-columns=NODE:.metadata.name,DRIVERS:.spec.drivers[*].name']
+  run: ['# if the taint is not wanted: kubectl taint nodes {node} {value}-', 'kubectl get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints[*].key', 'kubectl get csinode -o custom-columns=NODE:.metadata.name,DRIVERS:.spec.drivers[*].name']
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/AMD-AGI/Primus-SaFE/pull/730
 - says: '"error": "invalid driver name"'
@@ -3494,7 +3538,7 @@ messages:
   lasts: true
   means: 'the configuration of the CSI driver still sends it into the network of a holder pod, which Rook no longer starts'
   cure: 'Restart rook-ceph-operator, which writes the configuration anew. If netNamespaceFilePath is still in it, take it out of the ConfigMap by hand. Without holder pods the nodes themselves must reach the Ceph daemons, so with Multus give each node a way into the public network.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-config ceph-csi-config -o yaml | grep netNamespaceFilePath']
+  run: ['kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', 'kubectl -n {operator_ns} get configmap rook-ceph-csi-config ceph-csi-config -o yaml | grep netNamespaceFilePath']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = rbd: map failed with error failed to get stat for /var/lib/kubelet/plugins/rook-ceph.rbd.csi.ceph.com/rook-ceph.net.ns stat /var/lib/kubelet/plugins/rook-ceph.rbd.csi.ceph.com/rook-ceph.net.ns: no such file or directory'
   source: https://github.com/ceph/ceph-csi/issues/3113
 - says: 'YAML parse error on ceph-csi-drivers/templates/'
@@ -3982,7 +4026,7 @@ messages:
   lasts: true
   means: 'the kernel of this node has no module rbd, or the container may not load it'
   cure: 'Run "modprobe rbd" on the node itself and write rbd into a file below /etc/modules-load.d, so that it is there after a reboot. If the module is not found, install the package with the extra modules of the kernel.'
-  run: ['kubectl get nodes -o wide']
+  run: ['modprobe rbd && echo rbd >> /etc/modules-load.d/ceph.conf  # on {node}']
   seen: 'rbd: failed to load rbd kernel module (1)'
   source: https://github.com/canonical/microceph/issues/145
 - says: 'failed to load ceph kernel module ('
@@ -3990,7 +4034,7 @@ messages:
   lasts: true
   means: 'the kernel of this node has no module ceph, or the container may not load it'
   cure: 'Run "modprobe ceph" on the node itself and write ceph into a file below /etc/modules-load.d. If the volume is mounted all the same, the module was there already and the line means nothing.'
-  run: ['kubectl get nodes -o wide']
+  run: ['modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf  # on {node}']
   seen: 'failed to load ceph kernel module (1)'
   source: https://github.com/ceph/ceph/blob/main/src/mount/mount.ceph.c
 - says: 'mount args: [-t ceph {monitors}:3300'
@@ -5287,7 +5331,7 @@ messages:
   lasts: true
   means: 'the kernel of this node has no NVMe over fabrics, or the node plugin does not see /dev of the host'
   cure: 'Load the module on every node with "modprobe nvme-tcp", and name it in /etc/modules-load.d so that it stays. If /dev/nvme-fabrics is there on the node, mount the /dev of the host into the node plugin.'
-  run: ['ls -l /dev/nvme-fabrics  # on {node}']
+  run: ['modprobe nvme-tcp && echo nvme-tcp >> /etc/modules-load.d/ceph.conf  # on {node}']
   seen: 'nvme_fabrics is not functional, /dev/nvme-fabrics not found: stat /dev/nvme-fabrics: no such file or directory'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/nvmeof_initiator.go
 - says: 'invalid value for Max{kind}: {word}, must be a positive integer'
@@ -5907,9 +5951,9 @@ messages:
 - says: 'occurred while running modprobe args: [rbd]'
   unless: 'could not insert'
   lasts: true
-  means: 'the kernel of the node has no module rbd, or none that the CSI plugin can load'
+  means: 'the CSI plugin cannot load the kernel module rbd: the kernel of the node has no module rbd, or one that the older modprobe of the plugin cannot read'
   cure: 'Run "modprobe rbd" on the node itself. If that works, write rbd into /etc/modules-load.d/ceph.conf, so that it is loaded at every start, and delete the pod of the node plugin. If the module does not exist, install the package with the further kernel modules (linux-modules-extra on Ubuntu) or another kernel (CONFIG_BLK_DEV_RBD): those of small boards and clouds often lack it. Until then use CephFS, which needs the module ceph.'
-  run: ['kubectl get nodes -o wide']
+  run: ['modprobe rbd && echo rbd >> /etc/modules-load.d/ceph.conf  # on {node}']
   seen: 'modprobe failed: an error (exit status 1) occurred while running modprobe args: [rbd]'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - says: 'ret=-31, Too many links{...}/.snap/'
@@ -6015,25 +6059,25 @@ objects:
   made_by: rook-ceph-operator, when the monitors have quorum; for an external cluster the import script
   needed_by: creating, deleting and enlarging RBD volumes
   cure: 'Restart rook-ceph-operator, which writes it again. For an external cluster run the import script again. With spec.csi.skipUserCreation: true you must create it yourself.'
-  run: ['kubectl -n {ns} get cephcluster']
+  run: ['# unless the cluster is external or has skipUserCreation: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
   source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/csi/secrets.go
 - object: Secret rook-csi-rbd-node
   made_by: rook-ceph-operator, when the monitors have quorum; for an external cluster the import script
   needed_by: mounting RBD volumes on nodes
   cure: 'Restart rook-ceph-operator, which writes it again. For an external cluster run the import script again. With spec.csi.skipUserCreation: true you must create it yourself.'
-  run: ['kubectl -n {ns} get cephcluster']
+  run: ['# unless the cluster is external or has skipUserCreation: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
   source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/csi/secrets.go
 - object: Secret rook-csi-cephfs-provisioner
   made_by: rook-ceph-operator, when the monitors have quorum; for an external cluster the import script
   needed_by: creating, deleting and enlarging CephFS volumes
   cure: 'Restart rook-ceph-operator, which writes it again. For an external cluster run the import script again. With spec.csi.skipUserCreation: true you must create it yourself.'
-  run: ['kubectl -n {ns} get cephcluster']
+  run: ['# unless the cluster is external or has skipUserCreation: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
   source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/csi/secrets.go
 - object: Secret rook-csi-cephfs-node
   made_by: rook-ceph-operator, when the monitors have quorum; for an external cluster the import script
   needed_by: mounting CephFS volumes on nodes
   cure: 'Restart rook-ceph-operator, which writes it again. For an external cluster run the import script again. With spec.csi.skipUserCreation: true you must create it yourself.'
-  run: ['kubectl -n {ns} get cephcluster']
+  run: ['# unless the cluster is external or has skipUserCreation: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
   source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/csi/secrets.go
 
 # Accounts and rights

@@ -63,7 +63,7 @@ messages:
 - says: 'is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks'
   means: Ceph reports HEALTH_ERR or does not answer, and Rook starts no upgrade of Ceph in that state
   cure: Repair what "ceph health detail" names; HEALTH_WARN is good enough. Then the upgrade starts by itself. Set spec.skipUpgradeChecks to true only if the error has nothing to do with mons, OSDs or placement groups, and set it back afterwards.
-  run: ['kubectl -n {ns} get cephcluster {cluster} -o jsonpath=''{.status.ceph.details}''']
+  run: ['# only if the error has nothing to do with mons, OSDs or placement groups: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', '# after the upgrade: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', 'kubectl -n {ns} get cephcluster {cluster} -o jsonpath=''{.status.ceph.details}''']
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
 - says: 'is lower than the running cluster version {running} {name}, downgrading is not supported'
@@ -144,7 +144,7 @@ messages:
 - says: 'failed to check mon quorum {mon}: failed to wait for mon quorum: exceeded max retry count waiting for monitors to reach quorum'
   means: 'mon {mon} alone forms no quorum within five minutes: in a new cluster it has mostly found the data of a former one below dataDirHostPath, else the operator cannot reach it'
   cure: 'Remove the old mon folders from dataDirHostPath (/var/lib/rook) on every node by moving them aside, if this cluster never worked, the former one is given up, and the log of init-mon-fs says "already exists"; then delete the mon pod. Otherwise open ports 3300 and 6789 from the operator to the mon.'
-  run: ['kubectl -n {ns} logs deploy/rook-ceph-mon-{mon} -c init-mon-fs', 'kubectl -n {ns} get svc -l app=rook-ceph-mon']
+  run: ['# only if this cluster never worked and the former one is given up, on the monitor''s node, below dataDirHostPath: mv -n mon-{mon} mon-{mon}.former', 'kubectl -n {ns} logs deploy/rook-ceph-mon-{mon} -c init-mon-fs', 'kubectl -n {ns} get svc -l app=rook-ceph-mon']
   seen: 'failed to start ceph monitors: failed to start mon pods: failed to check mon quorum a: failed to wait for mon quorum: exceeded max retry count waiting for monitors to reach quorum'
   source: https://github.com/rook/rook/issues/6922
 - says: 'already exists and is not empty: monitor may already exist'
@@ -652,7 +652,7 @@ messages:
 - says: 'failed to fetch kms token secret "{secret}"'
   means: the Secret {secret} with the token of the key store does not exist in the namespace of the CephCluster
   cure: Create the Secret {secret} with the key token in the namespace {ns}, or correct spec.security.kms.tokenSecretName. The operator then goes on by itself.
-  run: ['kubectl -n {ns} get secret {secret}']
+  run: ['# with a token of the key store in a file: kubectl -n {ns} create secret generic {secret} --from-file=token=<file>']
   seen: 'failed to fetch kms token secret "rook-vault-token": secrets "rook-vault-token" not found'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/kms.go
 - says: 'is your distro built with LUKS1 as a default?'
@@ -907,7 +907,7 @@ messages:
 - says: '{kind} "{name}" will not be deleted until all dependents are removed'
   means: the {kind} {name} was deleted, but the objects named after the colon still need it
   cure: 'If the deletion is wanted, delete those objects first; it then ends by itself. If it was a mistake, nothing is lost yet: follow "Restoring CRDs After Deletion" of the disaster recovery guide.'
-  run: ['kubectl -n {ns} get cephblockpools,cephfilesystems,cephobjectstores,cephobjectstoreusers,cephnfses,cephclients']
+  run: ['# if it was a mistake, with the plugin rook-ceph and the kind in lower case and plural: kubectl rook-ceph --operator-namespace {operator_ns} -n {ns} restore-deleted <kinds> {object}', 'kubectl -n {ns} get cephblockpools,cephfilesystems,cephobjectstores,cephobjectstoreusers,cephnfses,cephclients']
   seen: 'CephCluster "rook-ceph/rook-ceph" will not be deleted until all dependents are removed: CephBlockPool: [replicapool], CephFilesystem: [myfs]'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/reporting/reporting.go
 - says: 'Panic: runtime error'
@@ -915,7 +915,7 @@ messages:
   weak: true
   means: a fault in the program of the Rook operator, mostly met with an odd or half-empty field of an object
   cure: Upgrade Rook to the newest patch release of its line. Until then undo the last change of the object whose controller stands in the lines before.
-  run: ['kubectl -n {operator_ns} get deploy rook-ceph-operator -o jsonpath=''{.spec.template.spec.containers[0].image}''']
+  run: ['# with the newest patch release of {rook}, after its crds.yaml and common.yaml: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:<release>']
   seen: 'E | ceph-spec: Panic: runtime error: invalid memory address or nil pointer dereference'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/controller_utils.go
 - says: 'gave up waiting for deployment "{deployment}" to update'
@@ -1248,6 +1248,13 @@ messages:
   seen: 'invalid object filesystem "myfs" arguments: duplicate pool names in the data pool spec'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/filesystem.go
 - says: 'failed enabling ceph fs "{fs}"'
+  if: ['Object spec.dataPools.0.erasureCoded.dataChunks']
+  means: 'the first data pool of {fs} is erasure coded, and Ceph takes only a replicated one as the default pool of a filesystem'
+  cure: 'Put a replicated pool first in spec.dataPools, and keep the erasure coded one second. Name that one as pool in the StorageClass; without a name of its own it is then called {fs}-data1.'
+  run: ['# with OSDs on three hosts or more: kubectl -n {ns} patch cephfilesystem {fs} --type json -p ''[{"op":"add","path":"/spec/dataPools/0","value":{"name":"default","replicated":{"size":3}}}]''']
+  seen: 'failed to create filesystem "myfs": failed enabling ceph fs "myfs": exit status 22'
+  source: https://github.com/rook/rook/issues/9244
+- says: 'failed enabling ceph fs "{fs}"'
   means: Ceph refuses to make the filesystem {fs} from its pools, mostly because its first data pool is already marked for another use, such as NFS or RBD
   cure: Give the CephFilesystem pools of its own, which no RBD or NFS uses ("ceph osd pool ls detail" shows the mark). Do not change the mark of a pool that holds data of another kind.
   run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool ls detail', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls']
@@ -1362,10 +1369,10 @@ messages:
   cure: Recreate the Secret with the type kubernetes.io/tls or Opaque.
   seen: 'failed to get TLS certificate from secret, unknown secret type "kubernetes.io/dockerconfigjson"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw.go
-- says: 'x509: certificate is valid for {...}, not rook-ceph-rgw-'
+- says: 'x509: certificate is valid for {...}, not rook-ceph-rgw-{service}'
   means: the certificate of the object store lacks the name of its Service, by which the operator calls it
-  cure: Issue the certificate with rook-ceph-rgw-<store>.{ns}.svc among its names too; or set spec.hosting.advertiseEndpoint to a name that the certificate has (Rook 1.15 or later).
-  run: ['kubectl -n {ns} get svc -l app=rook-ceph-rgw']
+  cure: 'Issue the certificate with rook-ceph-rgw-{service} among its names (SAN) too; or set spec.hosting.advertiseEndpoint to a name that the certificate has (Rook 1.15 or later).'
+  run: ['# when its Secret has the new certificate: kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw']
   seen: 'Get "https://rook-ceph-rgw-my-store.rook-ceph.svc:443/admin/user": x509: certificate is valid for s3.example.org, not rook-ceph-rgw-my-store.rook-ceph.svc'
   source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Object-Storage-RGW/object-storage.md
 - says: 'is not ready yet (phase'
@@ -1712,7 +1719,7 @@ messages:
   in: [csi-, rook-ceph.]
   means: the CRDs of VolumeGroupSnapshot are still the old v1alpha1, so Rook gives csi-snapshotter a flag that release 8.2 no longer knows
   cure: Install the v1beta1 CRDs of external-snapshotter 8.2 in place of the old ones (groupsnapshot.storage.k8s.io); delete the old ones first if no group snapshot exists. Until then set ROOK_CSI_SNAPSHOTTER_IMAGE in ConfigMap rook-ceph-operator-config to registry.k8s.io/sig-storage/csi-snapshotter:v8.1.1.
-  run: ['kubectl get volumegroupsnapshots,volumegroupsnapshotcontents -A', 'kubectl get crd volumegroupsnapshots.groupsnapshot.storage.k8s.io -o jsonpath=''{.spec.versions[*].name}''']
+  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_SNAPSHOTTER_IMAGE":"registry.k8s.io/sig-storage/csi-snapshotter:v8.1.1"}}''', 'kubectl get volumegroupsnapshots,volumegroupsnapshotcontents -A', 'kubectl get crd volumegroupsnapshots.groupsnapshot.storage.k8s.io -o jsonpath=''{.spec.versions[*].name}''']
   seen: 'flag provided but not defined: -enable-volume-group-snapshots'
   source: https://github.com/rook/rook/issues/15219
 
@@ -1876,7 +1883,7 @@ messages:
   lasts: true
   means: 'the Secret with the key of ceph-exporter does not exist, so its pods do not start; only metrics are missing'
   cure: 'Restart the operator, which writes the key again. With an external Ceph cluster set spec.monitoring.metricsDisabled of the CephCluster to true instead, since that cluster brings its own metrics.'
-  run: ['kubectl -n {ns} get cephcluster {cluster} -o jsonpath=''{.spec.external.enable}''']
+  run: ['# if the cluster is local: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', '# if it is external: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"metricsDisabled":true}}}''']
   seen: 'MountVolume.SetUp failed for volume "rook-ceph-exporter-keyring" : secret "rook-ceph-exporter-keyring" not found'
   source: https://github.com/rook/rook/issues/14275
 - says: 'secret "rook-ceph-exporter-keyring" not'
@@ -2225,7 +2232,7 @@ messages:
   lasts: true
   means: 'the field {field} of an object was changed that Kubernetes fixes when the object is made'
   cure: 'For a StorageClass: save it, delete it and make it again with the new value; volumes that exist are not touched. To change reclaimPolicy of volumes that exist, patch persistentVolumeReclaimPolicy of each PersistentVolume.'
-  run: ['kubectl get storageclass']
+  run: ['# with the new manifest of a StorageClass: kubectl replace --force -f <file>']
   seen: 'The StorageClass "rook-cephfs" is invalid: reclaimPolicy: Forbidden: updates to reclaimPolicy are forbidden.'
   source: https://github.com/rook/rook/issues/16155
 - says: 'mapping key "cephVersion" already defined'
@@ -3185,7 +3192,7 @@ messages:
   lasts: true
   means: 'the operator needs more memory than its limit allows, mostly at its start, when it handles all objects at once'
   cure: 'Raise resources.limits.memory in the values of the chart rook-ceph, to 512Mi at least, and to 1Gi with many pools, buckets and nodes; without Helm in the Deployment rook-ceph-operator. Storage goes on meanwhile.'
-  run: ['kubectl -n {operator_ns} get deploy rook-ceph-operator -o jsonpath=''{.spec.template.spec.containers[0].resources}''']
+  run: ['# if its limit is lower: kubectl -n {operator_ns} set resources deployment rook-ceph-operator -c rook-ceph-operator --limits=memory=1Gi', 'kubectl -n {operator_ns} get deploy rook-ceph-operator -o jsonpath=''{.spec.template.spec.containers[0].resources}''']
   seen: 'Last State: Terminated, Reason: OOMKilled, Exit Code: 137'
   source: https://github.com/rook/rook/issues/8149
 - says: 'OOMKilled'
@@ -3197,6 +3204,16 @@ messages:
   run: ['kubectl -n {ns} get cephcluster {cluster} -o jsonpath=''{.spec.resources.prepareosd}''', 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator']
   seen: 'Last State: Terminated, Reason: OOMKilled, Exit Code: 137'
   source: https://github.com/rook/rook/issues/10477
+- says: 'OOMKilled'
+  weak: true
+  in: [rook-ceph-rgw]
+  lasts: true
+  if: ['Object metadata.labels.rook_object_store']
+  means: 'the gateway of the object store needs more memory than its limit allows; many clients at once take the most'
+  cure: 'Raise limits.memory in spec.gateway.resources of the CephObjectStore to 2Gi or more, or spread the load with more spec.gateway.instances.'
+  run: ['# if its limit is lower: kubectl -n {ns} patch cephobjectstore {value} --type merge -p ''{"spec":{"gateway":{"resources":{"limits":{"memory":"2Gi"}}}}}''', 'kubectl -n {ns} get cephobjectstore -o jsonpath=''{.items[*].spec.gateway.resources}''']
+  seen: 'Last State: Terminated, Reason: OOMKilled, Exit Code: 137'
+  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Object-Storage/ceph-object-store-crd.md
 - says: 'OOMKilled'
   weak: true
   in: [rook-ceph-rgw]
@@ -4127,7 +4144,7 @@ messages:
   lasts: true
   means: 'the user of the external cluster may not ask which nodes use an RBD image, so volumes of a lost node are not released'
   cure: 'Run create-external-cluster-resources.py of Rook 1.12.5 or later with --upgrade on the external cluster; it gives client.healthchecker the right "profile rbd-read-only".'
-  run: ['ceph auth get client.healthchecker  # on the external cluster']
+  run: ['python3 create-external-cluster-resources.py --upgrade  # on the external cluster']
   seen: 'failed to fence rbd volumes: failed to list watchers for pool/imageName replicapool/csi-vol-1: exit status 1'
   source: https://github.com/rook/rook/pull/12941
 - says: 'pool {pool}/{namespace} contains {images} images and {snapshots} snapshots'
@@ -4951,7 +4968,7 @@ messages:
   lasts: true
   means: 'Vault does not hand out the key of an encrypted OSD, so its disk cannot be opened'
   cure: 'Renew the token in the Secret that spec.security.kms.tokenSecretName names, and let its policy read VAULT_BACKEND_PATH/*. If the key itself is missing in Vault, restore it from a backup of Vault: without it the data of this OSD is lost, so neither wipe the disk nor make a new key.'
-  run: ['kubectl -n {ns} get cephcluster {cluster} -o jsonpath="{.spec.security.kms}"']
+  run: ['# if the token has expired, with a new one in a file: kubectl -n {ns} create secret generic <tokenSecretName> --from-file=token=<file> --dry-run=client -o yaml | kubectl apply -f -', 'kubectl -n {ns} get cephcluster {cluster} -o jsonpath="{.spec.security.kms}"']
   seen: 'failed to retrieve key encryption key from "vault" kms: failed to get secret from vault: Error making API request.'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/kms.go
 - says: 'failed to setup azure client cert authentication'
@@ -5004,7 +5021,7 @@ messages:
   lasts: true
   means: 'Rook makes OSDs on partitions only with Ceph {release} or later, and the image of this cluster is older'
   cure: 'Set spec.cephVersion.image of the CephCluster to a release of Ceph from {release} on: the operator updates all daemons and then uses the partitions. Or give it whole disks.'
-  run: ['kubectl -n {ns} get cephcluster {cluster} -o jsonpath=''{.spec.cephVersion.image}''']
+  run: ['# with a release that this Rook supports: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''']
   seen: 'skipping device "nvme0n1p3" because it is a partition and ceph version is too old, you need at least ceph "14.2.8-0 nautilus"'
   source: https://github.com/rook/rook/issues/4963
 - says: 'The plain HTTP request was sent to HTTPS port'
@@ -5056,7 +5073,7 @@ messages:
 - says: 'insufficient standby MDS daemons available'
   means: 'a filesystem wants a spare MDS and has none: its pod does not run, or activeStandby is false and Rook before 1.19.5 lets Ceph wait for one all the same'
   cure: 'See why the pod of the second MDS does not run. If activeStandby: false of the CephFilesystem is meant, upgrade Rook to 1.19.5 or later, or set standby_count_wanted of the filesystem to 0. The files can be reached all the time.'
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mds -o wide', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status']
+  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mds -o wide', '# if no spare MDS is wanted: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set <filesystem> standby_count_wanted 0']
   seen: 'HEALTH_WARN insufficient standby MDS daemons available'
   source: https://github.com/rook/rook/issues/17372
 - says: 'error opening pool ''.nvmeof'''
@@ -6584,7 +6601,7 @@ messages:
   lasts: true
   means: 'ceph-volume waits for a block device that gives no answer, mostly a mapped RBD volume of a pod on this node, which waits for the very OSDs that are down'
   cure: 'Restart the nodes of these OSDs one after the other: that frees them of mapped volumes, and the OSDs then start with their data. Upgrade Rook to 1.16.4 or later, where ceph-volume passes over such devices.'
-  run: ['kubectl get volumeattachments -o wide']
+  run: ['# one node at a time: systemctl reboot  # on {node}', 'kubectl get volumeattachments -o wide']
   seen: '+ ceph-volume raw list /dev/sdb'
   source: https://github.com/rook/rook/pull/15377
 - says: 'pool "{pool}" cannot be deleted because it is not empty or has dependents'
@@ -8843,6 +8860,7 @@ failures:
   cure: 'do not replace the OSD, as its disk is whole: the log lists its device under its osd_id. Set ROOK_BLOCK_PATH of the Deployment to that device, or go back to Ceph 19.2.3 until your Rook release skips such entries'
   lacks: []
   alone: true
+  run: ['# with the disk that has this OSD: kubectl -n {ns} patch deployment rook-ceph-osd-{osd} -p ''{"spec":{"template":{"spec":{"initContainers":[{"name":"activate","env":[{"name":"ROOK_BLOCK_PATH","value":"<device>"}]}]}}}}''']
   seen: 'KeyError: ''osd_id'''
   source: https://github.com/rook/rook/issues/17983
 - step: disk-search
@@ -8861,6 +8879,7 @@ failures:
   cure: 'do not replace the OSD, as its disk may be intact: check each disk of the node separately (ceph-volume raw list /dev/sdX). Upgrade Rook to 1.20.4 or later, which does so, or set ROOK_BLOCK_PATH of the Deployment to the disk that you find'
   lacks: []
   alone: true
+  run: ['# with the disk that has this OSD: kubectl -n {ns} patch deployment rook-ceph-osd-{osd} -p ''{"spec":{"template":{"spec":{"initContainers":[{"name":"activate","env":[{"name":"ROOK_BLOCK_PATH","value":"<device>"}]}]}}}}''']
   seen: no disk found with OSD ID 3
   source: https://github.com/rook/rook/pull/17882
 - step: upgrade
@@ -8931,6 +8950,7 @@ failures:
   means: it panics
   cure: 'look for the first lines of the panic among Rook''s issues, and use the newest patch release'
   lacks: []
+  run: ['# with the newest patch release of {rook}, after its crds.yaml and common.yaml: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:<release>']
   seen: 'fatal error: concurrent map read and map write'
   source: https://github.com/rook/rook/commit/bf6c295d0
 - step: gateway-certificate
@@ -9116,13 +9136,13 @@ objects:
   made_by: 'the Rook operator once the mons have quorum, unless spec.csi.skipUserCreation is true; for an external cluster import-external-cluster.sh'
   needed_by: 'StorageClasses and the CSI pods for RBD volumes'
   cure: 'Local cluster: restart the operator and see that the mons have quorum. External cluster: run import-external-cluster.sh again. The names in the StorageClass must match, also the namespace.'
-  run: ['kubectl -n {ns} get secret --field-selector type=kubernetes.io/rook', 'kubectl get storageclass -o yaml']
+  run: ['# unless the cluster is external: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/csi/secrets.go
 - object: 'Secret rook-csi-cephfs-*'
   made_by: 'the Rook operator once the mons have quorum, unless spec.csi.skipUserCreation is true; for an external cluster import-external-cluster.sh'
   needed_by: 'StorageClasses and the CSI pods for CephFS volumes'
   cure: 'Local cluster: restart the operator and see that the mons have quorum. External cluster: run import-external-cluster.sh again. The names in the StorageClass must match, also the namespace.'
-  run: ['kubectl get storageclass -o yaml']
+  run: ['# unless the cluster is external: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/csi/secrets.go
 - object: ConfigMap rook-config-override
   made_by: 'the Rook operator, empty, for settings of the administrator'

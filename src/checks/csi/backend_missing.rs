@@ -1,8 +1,9 @@
 use std::collections::BTreeSet;
 
 use jiff::SignedDuration;
+use serde_json::json;
 
-use super::ceph_classes;
+use super::{ceph_classes, class_anew};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::facts::{Facts, Gap, both, kinds};
@@ -10,6 +11,7 @@ use crate::objects::ceph::{FsDump, Pool};
 use crate::objects::kube::StorageClass;
 use crate::objects::rook::{BlockPool, Filesystem};
 use crate::say;
+use crate::shell::quoted;
 
 /// A pool or filesystem that is made together with its class takes some minutes.
 const PATIENCE: SignedDuration = SignedDuration::from_mins(5);
@@ -92,6 +94,9 @@ fn asked_for(facts: &Facts<'_>, ns: &str, backend: &Backend<'_>) -> Result<Optio
         let filesystem = facts.object::<Filesystem>(ns, backend.name)?;
         return Ok(filesystem.map(|it| (ObjectRef::of::<Filesystem>(&it.metadata), it.status.phase.clone())));
     }
+    if backend.class.parameters.contains_key("fsName") {
+        return Ok(None);
+    }
     let pool = facts.object::<BlockPool>(ns, backend.name)?;
     Ok(pool.map(|it| (ObjectRef::of::<BlockPool>(&it.metadata), it.status.phase.clone())))
 }
@@ -100,6 +105,13 @@ fn asked_for(facts: &Facts<'_>, ns: &str, backend: &Backend<'_>) -> Result<Optio
 fn of_images(pools: &[Pool]) -> Vec<&str> {
     let of_images = pools.iter().filter(|pool| pool.application_metadata.contains_key("rbd"));
     of_images.map(|pool| pool.pool_name.as_str()).filter(|name| !name.starts_with('.')).collect()
+}
+
+/// The pools that the files of a filesystem may lie in.
+fn of_files<'p>(name: &str, pools: &'p [Pool], filesystems: &FsDump) -> Vec<&'p str> {
+    let maps = filesystems.filesystems.iter().map(|entry| &entry.mdsmap).filter(|map| map.fs_name == name);
+    let ids: Vec<i64> = maps.flat_map(|map| map.data_pools.iter().copied()).collect();
+    pools.iter().filter(|pool| ids.contains(&pool.pool)).map(|pool| pool.pool_name.as_str()).collect()
 }
 
 /// ` (replicapool, fast)`, or nothing.
@@ -121,14 +133,25 @@ fn finding(
     } else {
         ("fs dump", filesystems.filesystems.iter().map(|entry| entry.mdsmap.fs_name.as_str()).collect())
     };
-    let fitting: Vec<&str> = if is_pool { of_images(pools) } else { there.clone() };
+    let filesystem = class.parameters.get("fsName").filter(|_| is_pool);
+    let fitting: Vec<&str> = match filesystem {
+        Some(filesystem) => of_files(filesystem, pools, filesystems),
+        None if is_pool => of_images(pools),
+        None => there.clone(),
+    };
     let there = there.join(", ");
     let summary = if is_pool {
         say!("{} names the pool {}, which does not exist in Ceph: its claims stay Pending", object, name)
     } else {
         say!("{} names the filesystem {}, which does not exist in Ceph: its claims stay Pending", object, name)
     };
-    let new_class = if is_pool {
+    let new_class = if let Some(filesystem) = filesystem {
+        say!(
+            "recreate the StorageClass with a data pool of the filesystem {}{}, as its parameters cannot be changed; or add the pool to dataPools of the CephFilesystem, which puts its own name before that of the pool",
+            filesystem,
+            in_brackets(&fitting)
+        )
+    } else if is_pool {
         say!(
             "make the pool {}, as a CephBlockPool of this name; or recreate the StorageClass with one that exists{}, as its parameters cannot be changed",
             name,
@@ -152,8 +175,12 @@ fn finding(
             resource.kind.to_lowercase(),
             resource.name
         )),
-        None => Remedy::proved(new_class)
+        None if fitting.is_empty() => Remedy::proved(new_class)
             .command(format!("kubectl get storageclass {0} -o yaml > {0}.yaml", class.metadata.name)),
+        None => fitting.iter().take(3).fold(Remedy::proved(new_class), |remedy, other| {
+            let change = json!({"parameters": {*parameter: other}});
+            remedy.later(&format!("to use {}", quoted(other)), &class_anew(&class.metadata.name, &change))
+        }),
     };
     let resource = asked.map(|(resource, _)| resource.clone());
     let phase = asked.map(|(resource, phase)| Evidence::field(resource, "status.phase", phase));

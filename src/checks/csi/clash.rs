@@ -51,6 +51,16 @@ impl Clash<'_> {
         self.listeners.len() == 1 || self.listeners.iter().any(|listener| listener.plugin.is_none())
     }
 
+    /// Adds where those workloads get another port that are none of Rook's, whose operator would take it back.
+    pub fn edit_strangers(&self, remedy: Remedy) -> Remedy {
+        let strangers =
+            self.listeners.iter().filter(|it| it.plugin.is_none() && !it.metadata.name.starts_with("rook-ceph-"));
+        strangers.fold(remedy, |remedy, Listener { kind, metadata, container, .. }| {
+            let edit = format!("kubectl -n {} edit {} {}", metadata.namespace, kind.kind.to_lowercase(), metadata.name);
+            remedy.later(&format!("to give container {container} another port"), &edit)
+        })
+    }
+
     pub fn plugins(&self) -> impl Iterator<Item = Plugin<'_>> {
         self.listeners.iter().filter_map(|listener| listener.plugin)
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{ceph_classes, is_young, name_some};
+use super::{ceph_classes, class_with, is_young, name_some};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Select, Unknown, both};
@@ -61,6 +61,12 @@ fn finding(class: &str, claims: &[&Claim], count: usize, ceph: &[&str]) -> Optio
             class
         ))
     };
+    // Without its annotations, one of which may make it the default.
+    let copy = serde_json::json!({"metadata": {"name": class, "annotations": null, "labels": null}});
+    let remedy = ceph.iter().take(2).fold(remedy, |remedy, other| {
+        let when = format!("to serve the claims as they are, by a copy of {other}");
+        remedy.later(&when, &format!("{} | kubectl create -f -", class_with(other, &copy)))
+    });
     let volumes = objects.iter().map(|object| Place::Volume(format!("{}/{}", object.namespace, object.name)));
     Some(
         Finding::warning(first.clone(), summary, remedy.command("kubectl get storageclass"))

@@ -6,11 +6,13 @@ use super::failing_apps::{failed_jobs, last_failed, last_run, restarting, unless
 use super::name_some;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::ceph::ceph_command;
 use crate::checks::known::{cure_by, named_by, running};
 use crate::facts::{Facts, Gap, LogLine, Settled, Unknown, both};
 use crate::knowledge;
 use crate::objects::kube::{ContainerStatus, Pod};
 use crate::say;
+use crate::shell::quoted;
 
 check! {
     /// # What it looks at
@@ -154,7 +156,8 @@ fn finding(facts: &Facts<'_>, group: &[Client<'_>]) -> Result<Option<Finding>, G
     let objects: Vec<ObjectRef> = group.iter().map(|client| ObjectRef::pod(client.pod)).collect();
     let Some((first, others)) = objects.split_first() else { return Ok(None) };
     let (versions, refusals) = both(running(facts), refusals(facts, client))?;
-    let ns = &facts.cluster()?.ns;
+    let cluster = facts.cluster()?;
+    let ns = &cluster.ns;
     let known = refusals.iter().find_map(|(pod, line)| {
         let meanings = knowledge::all().meanings(&line.text, &[*pod], &versions);
         meanings.into_iter().find(|meaning| meaning.message.conditions.is_empty())
@@ -173,12 +176,14 @@ fn finding(facts: &Facts<'_>, group: &[Client<'_>]) -> Result<Option<Finding>, G
             (say!("the monitors refuse {}, which talks to Ceph itself: {}", names, why), remedy, Some(&[][..]))
         }
         None => {
-            let metadata = &client.pod.metadata;
+            let user = entity(client.pod, &client.status.name).map_or("client.<user>".to_owned(), |it| quoted(&it));
+            let ceph = |words: String| ceph_command(cluster, &words);
             let remedy = Remedy::open(say!(
-                "see what the program and the monitors say: its user, its key, the addresses of the monitors, or its rights are wrong"
+                "if the quoted line says Permission denied, give the program the key that Ceph has for its user; if Operation not permitted, give that user the rights that it lacks; if it times out, give the program the present addresses of the monitors"
             ))
-            .command(format!("kubectl -n {} logs {} -c {}", metadata.namespace, metadata.name, client.status.name))
-            .command(format!("kubectl -n {ns} logs -l app=rook-ceph-mon -c mon --tail=200 | grep cephx"));
+            .later("for its key and rights", &ceph(format!("auth get {user}")))
+            .later("with all rights that it has and needs, as these replace them", &ceph(format!("auth caps {user} mon '<rights>' osd '<rights>'")))
+            .command(format!("kubectl -n {ns} get configmap rook-ceph-mon-endpoints -o jsonpath='{{.data.data}}'"));
             (say!("{} talks to Ceph itself, and fails", names), remedy, None)
         }
     };

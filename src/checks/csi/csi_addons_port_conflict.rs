@@ -1,6 +1,6 @@
 use super::clash::Clash;
 use super::ports::{Clashes, clashes, free};
-use super::{Plugin, Version, configure, rook_version, without_liveness};
+use super::{Plugin, Version, configure, off_host_network, rook_version, without_liveness};
 use crate::check;
 use crate::check::{Answered, Remedy};
 use crate::facts::{Facts, Gap};
@@ -66,7 +66,8 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
         Some(version) if version >= (1, 20, 0) => Remedy::proved(say!(
             "remove this layout's Deployments and DaemonSets once the ceph-csi-operator serves their drivers: from v1.20 on Rook neither manages them nor reads the CSI keys of rook-ceph-operator-config"
         ))
-        .command(format!("kubectl -n {ns} get drivers.csi.ceph.io,deployments,daemonsets")),
+        .command(format!("kubectl -n {ns} get drivers.csi.ceph.io,deployments,daemonsets"))
+        .later("when the new plugins are Ready", &remove_classic(ns, clash)),
         Some(version) if knows_ports(version) && clash.ends_without_provisioners() => roll_out(
             Remedy::proved(say!(
                 "give the provisioners' CSI-Addons ports of their own, {} and {}, which no template on the host network takes; their default is 9070 in every version. The operator rolls it out within a minute",
@@ -103,6 +104,13 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
     })
 }
 
+fn remove_classic(ns: &str, clash: &Clash<'_>) -> String {
+    let classic = clash.plugins().filter(|plugin| !plugin.is_of_csi_operator());
+    let names: Vec<String> =
+        classic.map(|it| format!("{}/{}", it.kind.kind.to_lowercase(), it.metadata.name)).collect();
+    format!("kubectl -n {ns} delete {}", names.join(" "))
+}
+
 /// Any change of its ConfigMap makes the operator deploy CSI again (`pkg/operator/ceph/csi/predicate.go`); only a key that was
 /// taken out needs a restart, as the operator keeps its last value.
 fn roll_out(remedy: Remedy, ns: &str) -> Remedy {
@@ -135,20 +143,22 @@ fn of_csi_operator(ns: &str, clash: &Clash<'_>, version: Option<Version>) -> Rem
     }
     let shown = format!("kubectl -n {ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml");
     if clash.is_foreign() {
-        return Remedy::proved(say!(
+        let remedy = Remedy::proved(say!(
             "free port {} on the nodes: the ceph-csi-operator has no setting for it; move the other listener, or take the controller plugins off the host network (controllerPlugin.hostNetwork: false) if Ceph is reachable from the pod network",
             clash.port
         ))
         .command(shown);
+        return off_host_network(clash.edit_strangers(remedy), ns, version, clash);
     }
     if clash.has_metrics() {
         return without_liveness(ns, version, clash);
     }
-    Remedy::proved(say!(
+    let remedy = Remedy::proved(say!(
         "take the controller plugins off the host network (controllerPlugin.hostNetwork: false) if Ceph is reachable from the pod network, or keep them on other nodes than what else wants port {}: the ports of CSI-Addons are constants of the ceph-csi-operator",
         clash.port
     ))
-    .command(shown)
+    .command(shown);
+    off_host_network(remedy, ns, version, clash)
 }
 
 fn free_ports(found: &Clashes<'_>) -> [u16; 2] {

@@ -126,7 +126,15 @@ fn absent(
     let remedy = match off {
         Some((key, _, wanted)) => remedy.command(configure(ns, &format!("\"{key}\":\"{wanted}\""))),
         None if is_admins => {
-            remedy.command(format!("kubectl -n {ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io"))
+            let (major, minor, patch) = version.unwrap_or_default();
+            let deploy = format!("https://raw.githubusercontent.com/rook/rook/v{major}.{minor}.{patch}/deploy");
+            let chart = "ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator";
+            remedy
+                .later(
+                    "with Helm, if that chart is not installed, and with driver names that begin with the operator's namespace",
+                    &format!("helm -n {ns} install {chart} -f {deploy}/charts/ceph-csi-drivers/values.yaml"),
+                )
+                .later("without Helm, with your own copies", "kubectl apply -f csi-operator.yaml -f operator.yaml")
         }
         None => remedy,
     };

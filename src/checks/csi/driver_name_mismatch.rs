@@ -1,11 +1,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Plugin, ceph_classes, class_objects, driver_object, is_ceph_driver, plugins};
+use super::{Plugin, ceph_classes, class_anew, class_objects, driver_object, is_ceph_driver, plugins};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::lang::listed;
 use crate::objects::kube::StorageClass;
+use crate::products::ceph_csi::family;
 use crate::say;
 
 check! {
@@ -62,7 +63,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         users.entry(&row.attacher).or_default().attachments.push(object);
     }
     users.retain(|driver, _| !served.contains(driver) && !is_missing(ns, driver, &plugins));
-    let served = say!("{}", listed(served));
     let findings = users.iter().map(|(driver, users)| finding(driver, users, &served));
     Ok(Answered::judged(findings.collect()))
 }
@@ -75,7 +75,8 @@ fn is_missing(ns: &str, driver: &str, plugins: &[Plugin<'_>]) -> bool {
     !(of_it().any(Plugin::is_controller) && of_it().any(Plugin::is_node_plugin))
 }
 
-fn finding(driver: &str, users: &Users<'_>, served: &Text) -> Finding {
+fn finding(driver: &str, users: &Users<'_>, drivers: &BTreeSet<&str>) -> Finding {
+    let served = &say!("{}", listed(drivers.iter().copied()));
     let classes = class_objects(users.classes.iter().copied());
     let named = listed(&classes);
     let summary = match (classes.is_empty(), users.attachments.len()) {
@@ -96,9 +97,15 @@ fn finding(driver: &str, users: &Users<'_>, served: &Text) -> Finding {
             driver
         ))
     };
-    let remedy = remedy
-        .command("kubectl get storageclass,csidriver")
-        .command("kubectl get pv -o custom-columns=NAME:.metadata.name,DRIVER:.spec.csi.driver");
+    let fitting = drivers.iter().find(|other| family(other) == family(driver));
+    let remedy = match fitting.filter(|_| users.attachments.is_empty()) {
+        Some(other) => classes.iter().fold(remedy, |remedy, class| {
+            let anew = class_anew(&class.name, &serde_json::json!({"provisioner": other}));
+            remedy.later("if its clusterID and Secrets are of a cluster that this driver serves", &anew)
+        }),
+        None => remedy,
+    };
+    let remedy = remedy.command("kubectl get pv -o custom-columns=NAME:.metadata.name,DRIVER:.spec.csi.driver");
     let served = Evidence {
         from: "DaemonSets of all namespaces".into(),
         field: "--drivername".into(),

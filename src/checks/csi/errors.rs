@@ -1,8 +1,14 @@
 //! What the errors of Ceph CSI mean, in events of claims and pods.
 
-use crate::check::Text;
+use crate::check::{FixKind, Remedy, Text};
+use crate::checks::ceph::ceph_command;
+use crate::checks::ext::import_again;
+use crate::checks::opr::restart;
 use crate::clean::telling;
+use crate::facts::Cluster;
+use crate::products::ceph_csi::family;
 use crate::say;
+use crate::shell::quoted;
 use crate::state::State;
 
 /// Why CSI refused. Ordered: where several were seen the first is the one to act on, and words that only say
@@ -117,48 +123,97 @@ impl Cause {
         })
     }
 
-    /// Where to look next.
-    pub fn advice(self) -> Text {
+    /// The cure, for a fault on a node or else in the controller. The words only tell the kind of the fault, so every command
+    /// is a remark, and what is read elsewhere may know better. `look` stands in where no command cures.
+    pub fn remedy(self, cluster: &Cluster, driver: &str, node: Option<&str>, look: String) -> Remedy {
+        let remedy = Remedy::guided(self.advice());
+        let operator = restart(&cluster.operator_ns);
+        let plugin = |node| restart_plugin(cluster, driver, node);
+        let later =
+            |when: &str, command: Option<String>| command.iter().fold(remedy.clone(), |it, run| it.later(when, run));
+        let remedy = match self {
+            Self::NotRegistered => later("if it runs there", node.and_then(|node| plugin(Some(node)))),
+            Self::NotAttached => later("if they are Ready", plugin(None)),
+            Self::Hangs if node.is_some() => later(
+                "if Ceph answers, it still hangs, and nothing there is mounted by ceph-fuse or rbd-nbd",
+                plugin(node),
+            ),
+            Self::Hangs => later("if Ceph answers and it still hangs", plugin(node)),
+            Self::InUse => remedy.later(
+                "if the node of the watcher is powered off for certain",
+                "kubectl taint nodes <node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
+            ),
+            Self::Fenced => remedy
+                .command(ceph_command(cluster, "osd blocklist ls"))
+                .later("when the node has rebooted", &ceph_command(cluster, "osd blocklist rm <address>")),
+            _ if cluster.without_rook => remedy,
+            Self::Secret | Self::Denied if cluster.external => import_again(remedy, &cluster.ns),
+            Self::Secret | Self::Denied => remedy.later("if the StorageClass names Rook's Secrets", &operator),
+            Self::Configuration => remedy.later("if the clusterID is right", &operator),
+            _ => remedy,
+        };
+        if remedy.commands.is_empty() { Remedy { fix: FixKind::Advice, ..remedy.command(look) } } else { remedy }
+    }
+
+    fn advice(self) -> Text {
         match self {
             Self::NotRegistered => {
-                say!("look at the driver's node plugin on that node; restarting its pod registers the driver again")
+                say!(
+                    "restart the driver's node plugin on that node, which then registers again; if none runs there, let it tolerate the taints of the node"
+                )
             }
             Self::Forbidden => say!(
                 "apply the roles of the installed Rook release again: common.yaml and, from Rook 1.18 on, csi-operator.yaml; with Helm the chart of the operator and, from Rook 1.20 on, ceph-csi-drivers"
             ),
             Self::Secret => say!(
-                "compare the secret names and namespaces in the StorageClass with the Secrets that exist; Rook makes them once the cluster is ready"
+                "recreate the StorageClass with the names and the namespace of Secrets that exist; Rook's own (rook-csi-*) are written again by a restart of the operator, or by the import of an external cluster"
             ),
             Self::Configuration => say!(
-                "compare the clusterID of the StorageClass with the ClientProfiles, or with csi-cluster-config-json of rook-ceph-csi-config"
+                "recreate the StorageClass with the namespace of the CephCluster as its clusterID; if it has that already, restart the operator, which writes the monitors for CSI again"
             ),
             Self::KeyService => say!(
-                "look at the key management service that encryptionKMSID of the StorageClass names, and at its entry in rook-ceph-csi-kms-config"
+                "give encryptionKMSID of the StorageClass an entry in rook-ceph-csi-kms-config; if it has one, correct the address or renew the token there, and unseal the service"
             ),
             Self::Denied => say!(
-                "compare the capabilities of the CSI users (ceph auth ls) with those that Rook asks for; after a key rotation or a re-import the Secrets are stale"
+                "renew key and capabilities of the CSI user: a restart of the operator does so for Rook's own users, a new import for those of an external cluster. A Secret of your own needs the key that `ceph auth get-key` prints"
             ),
             Self::Fenced => say!(
-                "look at `ceph osd blocklist ls` and at NetworkFences for the node's address, and find out why it was fenced before removing the entry"
+                "reboot the node, so that none of its old mounts can write; only then take its address off the blocklist, or set its NetworkFence to Unfenced"
             ),
             Self::Backend => {
-                say!("compare pool and fsName of the StorageClass with `ceph osd pool ls` and `ceph fs ls`")
+                say!(
+                    "recreate the StorageClass with a pool and an fsName that `ceph osd pool ls` and `ceph fs ls` list; if both are right, create the subvolume group with a CephFilesystemSubVolumeGroup"
+                )
             }
-            Self::NoMds => say!("look at the MDS of the filesystem: nothing can be mounted before one is active"),
-            Self::Full => say!("look at `ceph df` and at the quotas of the pool: space must be freed or added"),
-            Self::InUse => say!("find who holds the image: `rbd status <pool>/<image>` names its watchers"),
+            Self::NoMds => say!("bring an MDS of the filesystem back: the mount succeeds by itself once one is active"),
+            Self::Full => say!("raise the quota of the pool if it has reached one; otherwise add OSDs or free space"),
+            Self::InUse => say!(
+                "end the pod that holds the image, on the node that `rbd status <pool>/<image>` names as watcher; if that node is powered off for certain, taint it out-of-service"
+            ),
             Self::Unreachable => say!(
                 "check that the node reaches every monitor (3300, 6789) and every OSD (6800-7568), and that the OSDs are up"
             ),
             Self::NotAttached => say!(
-                "look at the pods of the driver's controller (csi-*plugin-provisioner or *-ctrlplugin): its container csi-attacher sets ATTACHED of the VolumeAttachment"
+                "bring the pods of the driver's controller back to Ready; if they are, restart them, so that another csi-attacher takes the lead"
             ),
             Self::Other => say!("read the quoted error, and the log of the driver's plugin where it happened"),
             Self::Hangs => say!(
-                "find what does not answer: monitors without quorum, inactive PGs, or the network between the plugin and the OSDs; CSI then tries again by itself"
+                "repair what does not answer: monitors without quorum, inactive PGs, or the network between the plugin and the OSDs. If all is well again and it still hangs, restart the plugin: it keeps the lock of a call that never ended"
             ),
         }
     }
+}
+
+/// The command that restarts a driver's plugin on a node, or else its controller, in either layout of Rook.
+pub(super) fn restart_plugin(cluster: &Cluster, driver: &str, node: Option<&str>) -> Option<String> {
+    let family = family(driver).filter(|_| !cluster.without_rook)?;
+    let (apps, on) = match node {
+        Some(node) => {
+            (format!("csi-{family}plugin,{driver}-nodeplugin"), format!(" --field-selector spec.nodeName={node}"))
+        }
+        None => (format!("csi-{family}plugin-provisioner,{driver}-ctrlplugin"), String::new()),
+    };
+    Some(format!("kubectl -n {} delete pod -l {}{on}", cluster.operator_ns, quoted(&format!("app in ({apps})"))))
 }
 
 #[cfg(test)]

@@ -76,7 +76,7 @@ fn remedy(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version: Option<Vers
         ));
         let node = clash.nodes().into_iter().next();
         let on = node.map(|node| format!(" --field-selector spec.nodeName={node}")).unwrap_or_default();
-        return remedy.command(format!("kubectl get pods -A -o wide{on}"));
+        return clash.edit_strangers(remedy).command(format!("kubectl get pods -A -o wide{on}"));
     }
     if clash.is_of_csi_operator() {
         return without_liveness(ns, version, clash);

@@ -104,7 +104,8 @@ fn feature(facts: &Facts<'_>, pools: &BTreeSet<&str>) -> Result<Option<Feature>,
         name
     ))
     .command(ceph_command(cluster, &format!("osd crush rule dump {rule_name}")))
-    .command(ceph_command(cluster, "osd crush rule ls"));
+    .command(ceph_command(cluster, "osd crush rule ls"))
+    .later("with such a rule, if data may move now", &ceph_command(cluster, &format!("osd pool set {} crush_rule <rule>", crate::shell::quoted(name))));
     let why = say!(
         "pool {} has the CRUSH rule {} of the kind MSR, which the Ceph client of the Linux kernel does not know",
         name,

@@ -4,13 +4,13 @@ use jiff::SignedDuration;
 
 use super::errors::Cause;
 use super::{
-    ceph_classes, class_objects, driver_object, filesystem, is_ceph_driver, is_young, kernel_client, mount_options,
-    name_some, old_address, unmounted, used_twice, way,
+    by_hand, ceph_classes, class_objects, driver_object, filesystem, is_ceph_driver, is_young, kernel_client,
+    mount_options, name_some, old_address, unmounted, used_twice, way,
 };
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place};
 use crate::facts::tables::{AttachmentRow, VolumeRow};
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, Unknown, both};
+use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Unknown, both};
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
 use crate::say;
 
@@ -24,6 +24,7 @@ check! {
     /// `Multi-Attach error` is CSI012's. Where the kernel gets no answer from a Ceph that serves: what Ceph's maps hold
     /// that no kernel knows (mappings of the read balancer, CRUSH rules of the kind MSR). Where a volume names
     /// addresses of gateways or monitors: whether anything still has them.
+    /// A static volume, which no StorageClass tells of, is opened to see its driver and the name of its Secret.
     ///
     /// # Why it matters
     /// The pod does not start. Failures on one node only point to that node: its plugin, its network, its
@@ -61,6 +62,8 @@ pub(crate) struct Mounts<'s> {
     pub groups: BTreeMap<(&'s str, Cause), Vec<Failing<'s>>>,
     pub blind: Vec<Unknown>,
     unopened: usize,
+    /// The drivers of the volumes that no StorageClass tells of.
+    of_hand: BTreeMap<&'s str, &'s str>,
 }
 
 pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
@@ -69,14 +72,19 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
     let attachments = facts.attachments()?;
     // A volume that another pod uses is CSI012's.
     let attaches = attaches.iter().filter(|event| !event.message.contains("Multi-Attach error"));
-    let of_ceph = |row: &&VolumeRow| classes.contains_key(row.storage_class.as_str());
+    let is_current = |event: &&Event| event.last_seen().is_some_and(|seen| facts.now().duration_since(seen) <= CURRENT);
+    let current: Vec<&Event> = mounts.iter().chain(attaches).filter(is_current).collect();
+    let has_class = |row: &VolumeRow| classes.contains_key(row.storage_class.as_str());
+    let others = unique(current.iter().filter_map(|event| volume(event, volumes)).filter(|row| !has_class(row)));
+    let mut blind = Vec::new();
+    let of_hand = by_hand::drivers(facts, others.into_iter().map(|row| row.name.as_str()), &mut blind)?;
+    let of_ceph = |row: &&VolumeRow| has_class(row) || of_hand.contains_key(row.name.as_str());
     let is_ceph = |event: &Event| {
         let is_told_by_pod = event.message.contains(unmounted::WORDS);
         is_told_by_pod || volume(event, volumes).filter(of_ceph).is_some() || names_driver(&event.message)
     };
-    let is_current = |event: &&Event| event.last_seen().is_some_and(|seen| facts.now().duration_since(seen) <= CURRENT);
     let mut by_pod: BTreeMap<(&str, &str), Vec<&Event>> = BTreeMap::new();
-    for event in mounts.iter().chain(attaches).filter(is_current).filter(|event| is_ceph(event)) {
+    for event in current.into_iter().filter(|event| is_ceph(event)) {
         let about = &event.involved_object;
         by_pod.entry((&about.namespace, &about.name)).or_default().push(event);
     }
@@ -104,11 +112,12 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
         let cause = events.iter().map(|event| Cause::of(&event.message)).min().unwrap_or(Cause::Other);
         groups.entry((&pod.spec.node_name, cause)).or_default().push(Failing { pod, events, volumes });
     }
-    Ok(Mounts { groups, blind: pods.blind, unopened })
+    blind.extend(pods.blind);
+    Ok(Mounts { groups, blind, unopened, of_hand })
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let (Mounts { groups, blind, unopened }, classes) = both(failing_mounts(facts), ceph_classes(facts))?;
+    let (Mounts { groups, blind, unopened, of_hand }, classes) = both(failing_mounts(facts), ceph_classes(facts))?;
     let ns = &facts.cluster()?.ns;
     let wanted =
         groups.values().flatten().flat_map(|it| &it.volumes).filter_map(|row| classes.get(row.storage_class.as_str()));
@@ -122,10 +131,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
         let of_class = |row: &&VolumeRow| filesystem(ns, classes.get(row.storage_class.as_str())?);
         let filesystems = group.iter().flat_map(|failing| failing.volumes.iter().filter_map(of_class));
-        let rows = group.iter().flat_map(|failing| &failing.volumes);
+        let rows: Vec<&VolumeRow> = group.iter().flat_map(|failing| failing.volumes.iter().copied()).collect();
         let of_volumes: Vec<&StorageClass> =
-            rows.filter_map(|row| classes.get(row.storage_class.as_str()).copied()).collect();
+            rows.iter().filter_map(|row| classes.get(row.storage_class.as_str()).copied()).collect();
         let mut drivers: BTreeSet<&str> = of_volumes.iter().map(|class| class.provisioner.as_str()).collect();
+        drivers.extend(rows.iter().filter_map(|row| of_hand.get(row.name.as_str()).copied()));
         // A volume may be of an older driver than its class names now.
         drivers.extend(
             group
@@ -136,12 +146,18 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         );
         let pools = of_volumes.iter().filter_map(|class| class.parameters.get("pool"));
         let pools: Vec<Place> = pools.map(|pool| Place::Pool(pool.clone())).collect();
-        let Some(finding) = finding(node, *cause, group, unopened) else { continue };
+        // Of several drivers it is not known whose plugin is at fault.
+        let driver = drivers.first().copied().filter(|_| drivers.len() == 1).unwrap_or_default();
+        let Some(finding) = finding(facts.cluster()?, driver, *key, group, unopened) else { continue };
         let finding = finding.also(filesystems).also(class_objects(of_volumes));
         let finding = finding.also(drivers.into_iter().map(driver_object)).at(pools);
-        let rows: Vec<&VolumeRow> = group.iter().flat_map(|failing| failing.volumes.iter().copied()).collect();
-        let said = group.iter().flat_map(|failing| &failing.events).map(|event| event.message.as_str());
-        let finding = mount_options::explain(facts, &rows, &said.collect::<String>(), finding)?;
+        let said: String =
+            group.iter().flat_map(|failing| &failing.events).map(|event| event.message.as_str()).collect();
+        let finding = mount_options::explain(facts, &rows, &said, finding)?;
+        let finding = match rows.iter().find(|row| of_hand.contains_key(row.name.as_str())) {
+            Some(row) => by_hand::explain(facts, row, &said, finding)?,
+            None => finding,
+        };
         let finding = old_address::explain(facts, &rows, finding)?;
         let finding = match (cause, group.first()) {
             (Cause::InUse, Some(first)) => used_twice::explain(facts, first.pod, &first.volumes, finding)?,
@@ -196,7 +212,13 @@ fn waits(pod: &Pod) -> bool {
     pod.metadata.deletion_timestamp.is_none() && pod.status.phase == "Pending" && !started
 }
 
-fn finding(node: &str, cause: Cause, group: &[Failing<'_>], unopened: usize) -> Option<Finding> {
+fn finding(
+    cluster: &Cluster,
+    driver: &str,
+    (node, cause): (&str, Cause),
+    group: &[Failing<'_>],
+    unopened: usize,
+) -> Option<Finding> {
     let objects: Vec<ObjectRef> = group.iter().map(|failing| ObjectRef::pod(failing.pod)).collect();
     let (first, rest) = objects.split_first()?;
     let events = || group.iter().flat_map(|failing| failing.events.iter().copied());
@@ -204,8 +226,8 @@ fn finding(node: &str, cause: Cause, group: &[Failing<'_>], unopened: usize) -> 
     let telling = || events().filter(|event| Cause::of(&event.message) == cause);
     let why = telling().next().map_or_else(|| cause.words(), |event| cause.told(&event.message));
     let summary = say!("{} on {} cannot mount Ceph volumes: {}", names, node, why);
-    let remedy =
-        Remedy::advice(cause.advice()).command(format!("kubectl -n {} describe pod {}", first.namespace, first.name));
+    let look = format!("kubectl -n {} describe pod {}", first.namespace, first.name);
+    let remedy = cause.remedy(cluster, driver, Some(node), look);
     let claims = group.iter().flat_map(|failing| &failing.volumes).map(|row| row.claim.clone());
     Some(
         Finding::critical(first.clone(), summary, remedy)

@@ -1,6 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::errors::Cause;
+use super::errors::{Cause, restart_plugin};
 use super::{
     ceph_classes, class_missing, class_objects, copied, driver_object, filesystem, is_young, name_some,
     old_provisioner, pool_tags, way,
@@ -8,7 +8,7 @@ use super::{
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::refusal::refusal;
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, Select, both};
+use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, both};
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::say;
 
@@ -75,7 +75,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     findings.extend(class_missing::findings(facts, rows, &mut blind)?);
     for ((driver, cause), group) in &groups {
         let filesystems = group.iter().filter_map(|waiting| filesystem(ns, waiting.class));
-        let Some(finding) = finding(driver, *cause, group, unopened) else { continue };
+        let Some(finding) = finding(facts.cluster()?, driver, *cause, group, unopened) else { continue };
         // A key that Ceph does not take is refused with -13; rights that do not reach a pool with -1.
         let is_for_rights = || group.iter().flat_map(|it| failures(it.events)).any(|it| it.message.contains("ret=-1,"));
         let finding = match cause {
@@ -107,7 +107,13 @@ fn failures(events: &[Event]) -> impl Iterator<Item = &Event> {
     events.iter().filter(|event| event.reason == "ProvisioningFailed")
 }
 
-fn finding(driver: &str, cause: Option<Cause>, group: &[Waiting<'_>], unopened: usize) -> Option<Finding> {
+fn finding(
+    cluster: &Cluster,
+    driver: &str,
+    cause: Option<Cause>,
+    group: &[Waiting<'_>],
+    unopened: usize,
+) -> Option<Finding> {
     let objects: Vec<ObjectRef> = group.iter().map(|waiting| ObjectRef::of::<Claim>(&waiting.claim.metadata)).collect();
     let (first, rest) = objects.split_first()?;
     let names = name_some(&objects, unopened);
@@ -120,15 +126,24 @@ fn finding(driver: &str, cause: Option<Cause>, group: &[Waiting<'_>], unopened: 
         }
         None => say!("nobody provisions {} of {}: Pending, and no error was reported", names, driver),
     };
+    let look = format!("kubectl -n {} describe pvc {}", first.namespace, first.name);
     let remedy = match cause {
-        Some(cause) => Remedy::advice(cause.advice()),
-        None => Remedy::advice(say!("look at the controller of {}: its pods and the log of csi-provisioner", driver)),
+        Some(cause) => cause.remedy(cluster, driver, None, look),
+        None => {
+            let remedy = Remedy::advice(say!(
+                "bring the controller of {} back to Ready; if it is, and csi-provisioner logs nothing of the claim, restart it, so that another one takes the lead",
+                driver
+            ));
+            match restart_plugin(cluster, driver, None) {
+                Some(restart) => remedy.later("if it is Ready and silent", &restart),
+                None => remedy.command(look),
+            }
+        }
     };
-    let (ns, name) = (&first.namespace, &first.name);
     let volumes = objects.iter().map(|object| Place::Volume(format!("{}/{}", object.namespace, object.name)));
     let pools = group.iter().filter_map(|waiting| waiting.class.parameters.get("pool"));
     Some(
-        Finding::warning(first.clone(), summary, remedy.command(format!("kubectl -n {ns} describe pvc {name}")))
+        Finding::warning(first.clone(), summary, remedy)
             .also(rest.iter().cloned())
             .also([driver_object(driver)])
             .also(class_objects(group.iter().map(|waiting| waiting.class)))

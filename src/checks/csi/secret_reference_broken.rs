@@ -5,10 +5,12 @@ use jiff::SignedDuration;
 use super::{ceph_classes, class_objects};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::ext::import_again;
+use crate::checks::opr::restart;
 use crate::facts::tables::{ClaimRow, VolumeRow};
-use crate::facts::{Facts, Gap, both};
+use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::kube::{Event, Pod, StorageClass};
-use crate::say;
+use crate::{say, shell};
 
 /// Claims and mounts are tried again every few minutes; an older event says nothing of now.
 const CURRENT: SignedDuration = SignedDuration::from_mins(15);
@@ -89,7 +91,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let external = !cluster.without_rook && facts.ceph_cluster()?.spec.external.enable;
     let home = &cluster.ns;
     let findings = by_secret.iter().filter_map(|((flaw, secret), group)| {
-        let finding = finding(*flaw, secret, group, home, external)?;
+        let finding = finding(*flaw, secret, group, cluster, external)?;
         // A brother that works shows what the class should say.
         let is_broken = |class: &StorageClass| group.iter().any(|it| it.class.metadata.name == class.metadata.name);
         let right = classes.values().filter(|class| !is_broken(class)).find_map(|class| well_named(class, home));
@@ -165,9 +167,11 @@ fn finding(
     flaw: Flaw,
     (ns, name): &(String, String),
     group: &[Complaint<'_>],
-    home: &str,
+    cluster: &Cluster,
     external: bool,
 ) -> Option<Finding> {
+    let home = cluster.ns.as_str();
+    let namespace = if ns.is_empty() { home } else { ns };
     let classes = class_objects(group.iter().map(|complaint| complaint.class));
     let first = classes.first()?;
     let claims: BTreeSet<(&str, &str)> = group
@@ -202,31 +206,33 @@ fn finding(
         let classes = classes.iter().filter(|_| is_name);
         classes.fold(remedy, |remedy, class| remedy.command(made_anew(&class.name, ns, home)))
     } else if external {
-        Remedy::proved(say!(
+        let remedy = Remedy::proved(say!(
             "run the import script again with the variables that the provider printed for the installed Rook release; restricted users have Secrets named after pool and cluster, and the class must name those"
-        ))
+        ));
+        import_again(remedy, home)
     } else if is_rooks {
         Remedy::proved(say!(
             "restart the Rook operator: it then recreates {}, unless the CephCluster says skipUserCreation",
             name
         ))
-        .command(format!("kubectl -n {home} get cephcluster -o yaml | grep skipUserCreation"))
+        .command(restart(&cluster.operator_ns))
     } else {
+        let ([id, key], secret) = (wanted(group), shell::quoted(name));
+        let write = match flaw {
+            Flaw::Absent => {
+                format!("create secret generic {secret} --from-literal={id}=<user> --from-literal={key}=<key>")
+            }
+            Flaw::Keys => format!(r#"patch secret {secret} -p '{{"stringData":{{"{id}":"<user>","{key}":"<key>"}}}}'"#),
+        };
+        let write = format!("kubectl -n {} {write}", shell::quoted(namespace));
         Remedy::proved(say!(
             "make {} with the keys of a Ceph user for CSI, or recreate the StorageClass with a Secret that exists",
             object
         ))
+        .later("with the Ceph user, without client., and its key", &write)
     };
-    let namespace = if ns.is_empty() { home } else { ns };
-    // Where the classes are recreated there is nothing left to look at.
-    let is_known = remedy.commands.iter().any(|command| command.contains("kubectl replace"));
-    let remedy = if is_known {
-        remedy
-    } else {
-        remedy
-            .command(format!("kubectl get storageclass {} -o jsonpath='{{.parameters}}'", first.name))
-            .command(format!("kubectl -n {namespace} get secrets"))
-    };
+    let look = format!("kubectl get storageclass {} -o jsonpath='{{.parameters}}'", first.name);
+    let remedy = if remedy.commands.is_empty() { remedy.command(look) } else { remedy };
     let newest = group.iter().max_by_key(|complaint| complaint.event.last_seen())?;
     let finding = Finding::warning(object, summary, remedy)
         .since(group.iter().filter_map(|complaint| complaint.event.first_seen()).min())

@@ -4,7 +4,7 @@ use super::{ceph_classes, driver_object, name_some};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::opr::older;
-use crate::facts::{Facts, Gap, Select, Settled, Unknown, Why, both, kinds};
+use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, Why, both, kinds};
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::say;
 
@@ -58,7 +58,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let Some(class) = row.and_then(|row| classes.get(row.storage_class.as_str())) else { continue };
         groups.entry((&class.provisioner, Cause::of(snapshot.error()))).or_default().push(snapshot);
     }
-    let findings = groups.iter().filter_map(|((driver, cause), group)| finding(driver, *cause, group));
+    let cluster = facts.cluster()?;
+    let findings = groups.iter().filter_map(|((driver, cause), group)| finding(cluster, driver, *cause, group));
     Ok(Answered::judged(findings.collect()))
 }
 
@@ -69,15 +70,16 @@ fn fails(facts: &Facts<'_>, snapshot: &VolumeSnapshot) -> bool {
     is_old && !snapshot.is_ready() && (!snapshot.error().is_empty() || waits_long)
 }
 
-fn finding(driver: &str, cause: Cause, group: &[&VolumeSnapshot]) -> Option<Finding> {
+fn finding(cluster: &Cluster, driver: &str, cause: Cause, group: &[&VolumeSnapshot]) -> Option<Finding> {
     let newest = group.iter().max_by_key(|snapshot| snapshot.metadata.creation_timestamp)?;
     let objects: Vec<ObjectRef> = group.iter().map(|it| ObjectRef::of::<VolumeSnapshot>(&it.metadata)).collect();
     let (first, rest) = objects.split_first()?;
     let error = newest.error();
+    let look = format!("kubectl -n {} describe volumesnapshot {}", first.namespace, first.name);
     // A key that Ceph does not take is refused with -13; rights that do not suffice with -1.
     let (why, remedy) = if error.is_empty() {
         let cure = say!("read the logs of csi-snapshotter in the driver's controller and of the snapshot-controller");
-        (say!("no error was reported"), Remedy::open(cure))
+        (say!("no error was reported"), Remedy::open(cure).command(look))
     } else if error.contains("ret=-1,") {
         let why = say!("the rights (caps) of the provisioner's Ceph user do not suffice for snapshots");
         let cure = say!(
@@ -87,10 +89,9 @@ fn finding(driver: &str, cause: Cause, group: &[&VolumeSnapshot]) -> Option<Find
         let caps = "ceph auth caps client.csi-rbd-provisioner mon 'profile rbd, allow command \"osd blocklist\"' mgr 'allow rw' osd 'profile rbd'";
         (why, Remedy::proved(cure).command("ceph auth get client.csi-rbd-provisioner").command(caps))
     } else {
-        (cause.told(error), Remedy::advice(cause.advice()))
+        (cause.told(error), cause.remedy(cluster, driver, None, look))
     };
     let summary = say!("no snapshot can be taken of {}: {}", name_some(&objects, 0), why);
-    let remedy = remedy.command(format!("kubectl -n {} describe volumesnapshot {}", first.namespace, first.name));
     let errors = group.iter().zip(&objects).take(3);
     let errors = errors.map(|(snapshot, object)| match snapshot.error() {
         "" => Evidence::field(object, "status.readyToUse", "false, without an error"),

@@ -1,8 +1,8 @@
 use jiff::SignedDuration;
 
-use super::{Plugin, is_young, name_some, plugins, snapshots_unserved};
+use super::{Plugin, is_young, name_some, plugins, snapshots_unserved, version};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::net::{crashing, last_words};
 use crate::checks::opr::older;
 use crate::facts::tables::PodRow;
@@ -46,6 +46,8 @@ check! {
 /// The provisioner tries again within minutes.
 const CURRENT: SignedDuration = SignedDuration::from_mins(15);
 const SIDECAR: &str = "csi-snapshotter";
+const CRDS: &str = "client/config/crd";
+const CONTROLLER: &str = "deploy/kubernetes/snapshot-controller";
 const NO_CRD: &str = "the server could not find the requested resource (get volumesnapshot";
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -62,11 +64,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let current = events.iter().filter(|event| !older(facts, event.last_seen(), CURRENT));
     let waiting: Vec<(&str, &Event)> = current.filter_map(|event| Some((snapshot(&event.message)?, event))).collect();
     if is_installed {
-        let untouched = unserved(facts, &waiting)?;
+        let remedy = install(&controllers, &[CONTROLLER]).command("kubectl get pods -A | grep snapshot-controller");
+        let untouched = unserved(facts, &waiting, &remedy)?;
         let findings = without.seen.into_iter().flat_map(|(_, findings)| findings);
         let findings = findings.chain(untouched.seen.into_iter().filter_map(|(_, finding)| finding));
         let mut findings: Vec<Finding> = findings.collect();
-        let left = facts.each(findings.is_empty().then_some(()), |facts, ()| nobody_looks(facts))?;
+        let left = facts.each(findings.is_empty().then_some(()), |facts, ()| nobody_looks(facts, remedy.clone()))?;
         findings.extend(left.seen.into_iter().filter_map(|(_, finding)| finding));
         return Ok(Answered::judged(findings).blind(without.blind).blind(untouched.blind).blind(left.blind));
     }
@@ -80,10 +83,19 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(vec![absent(&controllers, &crashes, &asked)]).blind(pods.blind))
 }
 
-fn install() -> Text {
-    say!(
+/// `parts` are folders of the external-snapshotter, which is taken in the release of the sidecar.
+fn install(controllers: &[Plugin<'_>], parts: &[&str]) -> Remedy {
+    let remedy = Remedy::proved(say!(
         "install the CRDs and the snapshot controller of the external-snapshotter, in the release that fits the sidecar; Rook does not ship them"
-    )
+    ));
+    let sidecar = controllers.iter().flat_map(|it| &it.template.spec.containers).find(|it| it.name == SIDECAR);
+    let release = sidecar.and_then(|it| version(&it.image));
+    let release = release.map_or("<release>".to_owned(), |(major, minor, patch)| format!("v{major}.{minor}.{patch}"));
+    parts.iter().fold(remedy, |remedy, part| {
+        let apply =
+            format!("kubectl apply -k 'https://github.com/kubernetes-csi/external-snapshotter//{part}?ref={release}'");
+        remedy.later("unless your distribution has an add-on for it", &apply)
+    })
 }
 
 fn has_snapshotter(plugin: &Plugin<'_>) -> bool {
@@ -100,7 +112,7 @@ fn snapshot(message: &str) -> Option<&str> {
 fn absent(controllers: &[Plugin<'_>], crashes: &[(&PodRow, &Pod, Evidence)], asked: &[&Event]) -> Finding {
     let mut objects = controllers.iter().map(Plugin::object);
     let first = objects.next().unwrap_or_else(|| ObjectRef::new(kinds::DEPLOYMENT, "", SIDECAR));
-    let remedy = Remedy::guided(install()).command("kubectl api-resources --api-group=snapshot.storage.k8s.io");
+    let remedy = install(controllers, &[CRDS, CONTROLLER]);
     let evidence = Evidence::field(&first, "API discovery", "volumesnapshots.snapshot.storage.k8s.io is not served");
     let finding = if !crashes.is_empty() {
         let summary = say!("the snapshot CRDs are not installed, so {} crashes", SIDECAR);
@@ -127,7 +139,11 @@ fn claim(event: &Event) -> Place {
 }
 
 /// VolumeSnapshots that claims wait for, and that no controller has touched.
-fn unserved<'s>(facts: &Facts<'s>, waiting: &[(&'s str, &'s Event)]) -> Result<Each<(), Option<Finding>>, Gap> {
+fn unserved<'s>(
+    facts: &Facts<'s>,
+    waiting: &[(&'s str, &'s Event)],
+    remedy: &Remedy,
+) -> Result<Each<(), Option<Finding>>, Gap> {
     let read = facts.each(waiting.iter().copied(), |facts, (name, event)| {
         let ns = &event.involved_object.namespace;
         let snapshots = facts.list::<VolumeSnapshot>(Some(ns), Select::field(format!("metadata.name={name}")))?;
@@ -136,13 +152,13 @@ fn unserved<'s>(facts: &Facts<'s>, waiting: &[(&'s str, &'s Event)]) -> Result<E
                 && it.metadata.deletion_timestamp.is_none()
                 && !is_young(facts, it.metadata.creation_timestamp)
         });
-        Ok(untouched.map(|snapshot| not_looked_at(snapshot, event)))
+        Ok(untouched.map(|snapshot| not_looked_at(snapshot, event, remedy.clone())))
     })?;
     Ok(Each { seen: read.seen.into_iter().map(|(_, finding)| ((), finding)).collect(), blind: read.blind })
 }
 
 /// The VolumeSnapshots that are left as they were made since one that a controller still saw to: none runs any more.
-fn nobody_looks(facts: &Facts<'_>) -> Result<Option<Finding>, Gap> {
+fn nobody_looks(facts: &Facts<'_>, remedy: Remedy) -> Result<Option<Finding>, Gap> {
     let snapshots = match facts.as_recorded(|facts| facts.list::<VolumeSnapshot>(None, Select::all())).settled()? {
         Ok(snapshots) => snapshots,
         // Recordings seldom hold them.
@@ -165,7 +181,6 @@ fn nobody_looks(facts: &Facts<'_>) -> Result<Option<Finding>, Gap> {
         "no snapshot controller runs in this cluster: {} wait, and nobody has looked at them",
         name_some(&objects, 0)
     );
-    let remedy = Remedy::proved(install()).command("kubectl get pods -A | grep snapshot-controller");
     let status = objects.iter().take(3).map(|object| Evidence::field(object, "status", "none"));
     let status: Vec<Evidence> = status.collect();
     let mut objects = objects.into_iter();
@@ -174,13 +189,10 @@ fn nobody_looks(facts: &Facts<'_>) -> Result<Option<Finding>, Gap> {
     Ok(Some(finding.since(first.metadata.creation_timestamp).evidence(status)))
 }
 
-fn not_looked_at(snapshot: &VolumeSnapshot, event: &Event) -> Finding {
+fn not_looked_at(snapshot: &VolumeSnapshot, event: &Event, remedy: Remedy) -> Finding {
     let object = ObjectRef::of::<VolumeSnapshot>(&snapshot.metadata);
     let name = &object.name;
     let summary = say!("no snapshot controller looked at VolumeSnapshot {}: none runs in this cluster", name);
-    let remedy = Remedy::guided(install())
-        .command("kubectl get pods -A | grep snapshot-controller")
-        .command(format!("kubectl -n {} describe volumesnapshot {name}", object.namespace));
     Finding::warning(object.clone(), summary, remedy)
         .at([claim(event)])
         .since(snapshot.metadata.creation_timestamp)

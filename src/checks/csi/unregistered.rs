@@ -48,7 +48,7 @@ pub(super) fn missing(ns: &str, lacking: &[(&Plugin<'_>, &PodRow)]) -> Option<Fi
     );
     let remedy = Remedy::open(say!("see why in the sidecar's log, then delete the pod: its sidecar registers again"))
         .command(format!("kubectl -n {ns} logs {} -c csi-addons --tail=50", names.first()?))
-        .command(format!("kubectl -n {ns} get csiaddonsnodes"));
+        .later("if it names no error that lasts", &format!("kubectl -n {ns} delete pod {}", names.join(" ")));
     let evidence = lacking.iter().take(4).map(|(_, row)| Evidence::pod_row(row, ns));
     Some(
         Finding::warning(first, summary, remedy)

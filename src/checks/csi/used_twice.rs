@@ -57,18 +57,25 @@ fn remedy(claim: &str, node: &str, pod: &Pod, user: Option<&Pod>) -> Remedy {
     };
     let ns = &user.metadata.namespace;
     if pod.workload() != Some((kind, owner)) {
-        return Remedy::proved(say!(
+        let remedy = Remedy::proved(say!(
             "Run {} and the waiting pod, which is of another workload, on one node (podAffinity in the waiting one), or move the data to a ReadWriteMany claim of a StorageClass for CephFS. Until then the waiting pod gets the volume when the other one has ended",
             format!("{kind} {owner}")
-        ))
-        .command(format!("kubectl -n {ns} get pods -o wide"));
+        ));
+        let Some((kind @ ("Deployment" | "StatefulSet"), waiting)) = pod.workload() else {
+            return remedy.command(format!("kubectl -n {ns} get pods -o wide"));
+        };
+        let there =
+            serde_json::json!({"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/hostname": node}}}}});
+        let patch =
+            format!("kubectl -n {ns} patch {} {waiting} -p {}", kind.to_lowercase(), quoted(&there.to_string()));
+        return remedy.later(&format!("if both may use the files at once, and the other stays on {node}"), &patch);
     }
     if kind != "Deployment" {
         return Remedy::proved(say!(
             "run a single replica of {}, or give each replica its own claim: one volume is for one pod. All replicas can use one ReadWriteMany claim of a StorageClass for CephFS",
             format!("{kind} {owner}")
         ))
-        .command(format!("kubectl -n {ns} get {} {owner} -o wide", kind.to_lowercase()));
+        .command(format!("kubectl -n {ns} edit {} {owner}", kind.to_lowercase()));
     }
     let patch = quoted(r#"{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}"#);
     Remedy::proved(say!(

@@ -180,7 +180,7 @@ impl Use<'_> {
                 )
             }
             _ => (
-                say!("the files belong to another user, who alone may use them"),
+                say!("probably the files belong to another user, who alone may use them"),
                 self.described(say!(
                     "Give the files to the user of the pod once, with an init container that runs chown -R as root, or let the pod run as the user who owns them (runAsUser)"
                 )),

@@ -116,6 +116,13 @@ fn finding(change: Change, workload: Option<(&str, &str)>, ns: &str, pods: &[(&P
         (Change::Owner, Some((kind @ ("Deployment" | "StatefulSet" | "DaemonSet"), name))) => {
             remedy.command(format!("kubectl -n {ns} patch {} {name} -p '{policy}'", kind.to_lowercase()))
         }
+        (Change::Label, Some((kind @ ("Deployment" | "StatefulSet" | "DaemonSet"), name))) => {
+            let policy = r#"{"spec":{"template":{"spec":{"securityContext":{"seLinuxChangePolicy":"MountOption"}}}}}"#;
+            remedy.later(
+                "with seLinuxMount in the CSIDriver, the feature gate SELinuxMount, and a level in the pod's seLinuxOptions",
+                &format!("kubectl -n {ns} patch {} {name} -p '{policy}'", kind.to_lowercase()),
+            )
+        }
         _ => remedy.command(format!("kubectl -n {ns} describe pod {}", first.name)),
     };
     Some(

@@ -3,12 +3,12 @@ use std::collections::BTreeMap;
 use jiff::SignedDuration;
 
 use super::errors::Cause;
-use super::{ceph_classes, class_objects, driver_object, is_ceph_driver, kept_claim, name_some};
+use super::{by_hand, ceph_classes, class_objects, driver_object, kept_claim, name_some};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place};
 use crate::facts::tables::VolumeRow;
-use crate::facts::{Facts, Gap, both, kinds};
-use crate::objects::kube::{Claim, Event, PersistentVolume, StorageClass};
+use crate::facts::{Cluster, Facts, Gap, both, kinds};
+use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::say;
 
 /// Provisioner and resizer try again every few minutes; an older event says nothing of now.
@@ -69,14 +69,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let of_hand = deletes.keys().filter(|(_, name)| {
             rows.iter().any(|row| row.name == *name && !classes.contains_key(row.storage_class.as_str()))
         });
-        let opened = facts.each(of_hand, |facts, (_, name)| facts.object::<PersistentVolume>("", name))?;
-        blind = opened.blind;
-        let of_hand: BTreeMap<&str, &str> = opened
-            .seen
-            .iter()
-            .filter_map(|((_, name), volume)| Some((*name, volume.as_ref()?.spec.csi.driver.as_str())))
-            .filter(|(_, driver)| is_ceph_driver(driver))
-            .collect();
+        let of_hand = by_hand::drivers(facts, of_hand.map(|(_, name)| *name), &mut blind)?;
         let failing = deletes.iter().filter_map(|((_, name), event)| {
             let row = rows.iter().find(|row| row.name == *name)?;
             let class = classes.get(row.storage_class.as_str()).copied();
@@ -86,7 +79,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let claim = (!row.claim.is_empty()).then(|| row.claim.clone());
             is_left.then_some(Failing { object, driver, class, event, claim })
         });
-        findings.extend(by_cause(failing, DELETED));
+        findings.extend(by_cause(facts.cluster()?, failing, DELETED));
     }
     // The node's part of the work is told of the pod that uses the volume.
     let rows = if resizes.values().any(|event| of_pod(event)) { facts.volumes()? } else { &[] };
@@ -105,7 +98,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let driver = class.provisioner.as_str();
         Some(Failing { object: ObjectRef::of::<Claim>(meta), driver, class: Some(class), event, claim: Some(name) })
     });
-    findings.extend(by_cause(growing, RESIZED));
+    findings.extend(by_cause(facts.cluster()?, growing, RESIZED));
     Ok(Answered::judged(findings).blind(claims.blind).blind(blind).blind(unseen))
 }
 
@@ -130,15 +123,15 @@ fn newest<'s>(facts: &Facts<'_>, events: &'s [Event]) -> BTreeMap<(&'s str, &'s 
 }
 
 /// Objects of one driver on which one operation fails for one reason share a finding.
-fn by_cause<'s>(failing: impl Iterator<Item = Failing<'s>>, done: &str) -> Vec<Finding> {
+fn by_cause<'s>(cluster: &Cluster, failing: impl Iterator<Item = Failing<'s>>, done: &str) -> Vec<Finding> {
     let mut groups: BTreeMap<(&str, Cause), Vec<Failing<'_>>> = BTreeMap::new();
     for one in failing {
         groups.entry((one.driver, Cause::of(&one.event.message))).or_default().push(one);
     }
-    groups.iter().filter_map(|((driver, cause), group)| finding(driver, *cause, group, done)).collect()
+    groups.iter().filter_map(|((driver, cause), group)| finding(cluster, driver, *cause, group, done)).collect()
 }
 
-fn finding(driver: &str, cause: Cause, group: &[Failing<'_>], done: &str) -> Option<Finding> {
+fn finding(cluster: &Cluster, driver: &str, cause: Cause, group: &[Failing<'_>], done: &str) -> Option<Finding> {
     let first = group.first()?;
     let objects: Vec<ObjectRef> = group.iter().map(|one| one.object.clone()).collect();
     let (names, why) = (name_some(&objects, 0), cause.told(&first.event.message));
@@ -152,7 +145,7 @@ fn finding(driver: &str, cause: Cause, group: &[Failing<'_>], done: &str) -> Opt
         "" => format!("kubectl describe pv {name}"),
         ns => format!("kubectl -n {ns} describe pvc {name}"),
     };
-    let finding = Finding::warning(first.object.clone(), summary, Remedy::advice(cause.advice()).command(command))
+    let finding = Finding::warning(first.object.clone(), summary, cause.remedy(cluster, driver, None, command))
         .also(group.iter().skip(1).map(|one| one.object.clone()))
         .also([driver_object(driver)])
         .also(class_objects(group.iter().filter_map(|one| one.class)))

@@ -201,7 +201,8 @@ fn of_gone_node(node: &str, held: &[Held<'_>]) -> Remedy {
     ))
     .command(format!("kubectl get volumeattachments | grep {node}"));
     held.iter().take(4).fold(remedy, |remedy, held| {
-        remedy.command(format!("kubectl describe volumeattachment {}", held.attachment.name))
+        let delete = format!("kubectl delete volumeattachment {}", held.attachment.name);
+        remedy.later("if it stays, and the machine is proven to be powered off", &delete)
     })
 }
 

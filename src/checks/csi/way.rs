@@ -66,7 +66,7 @@ pub(super) fn of_mounts(facts: &Facts<'_>, cause: Cause, node: &str, finding: Fi
         "Install kernel 5.8 or later on the nodes. Until then let kube-proxy serve the hosts: switch off Cilium's socket load balancing (Helm: socketLB.enabled=false and kubeProxyReplacement=false) and run kube-proxy"
     ))
     .command("kubectl get nodes -o wide")
-    .command("kubectl -n kube-system get configmap cilium-config -o yaml");
+    .later("when kube-proxy runs on all nodes", "helm -n kube-system upgrade cilium cilium/cilium --version <installed> --reuse-values --set socketLB.enabled=false,kubeProxyReplacement=false");
     let map = ObjectRef::of::<ConfigMap>(&config.metadata);
     let proofs = [
         Evidence::field(&ObjectRef::node(node), "status.nodeInfo.kernelVersion", kernel),

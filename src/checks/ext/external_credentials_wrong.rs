@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 
-use super::is_refusal;
+use super::{EXPORT, import_again, is_refusal};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::csi::errors::Cause;
@@ -11,6 +11,7 @@ use crate::facts::{Facts, Gap, Settled, Unknown, Why, both};
 use crate::objects::kube::{Event, StorageClass};
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::quoted;
 
 /// The provisioner tries again every few minutes; an older event says nothing of now.
 const CURRENT: SignedDuration = SignedDuration::from_mins(15);
@@ -34,7 +35,8 @@ check! {
     ///
     /// # Fix
     /// At the provider run `create-external-cluster-resources.py` of the installed Rook release again, with the
-    /// same flags (ConfigMap `external-cluster-user-command`) and `--upgrade`; then import what it prints.
+    /// same flags (ConfigMap `external-cluster-user-command`) and `--upgrade`: that adds capabilities. A key that has
+    /// changed must be written into its Secret.
     ///
     /// # References
     /// Rook: CRDs/Cluster/external-cluster, Upgrade; rook release notes 1.18.2 (import script).
@@ -82,8 +84,14 @@ fn refuses(unknown: &Unknown) -> bool {
     matches!(&unknown.why, Why::Failed { stderr, .. } if is_refusal(stderr))
 }
 
-fn import_again(remedy: Remedy, ns: &str) -> Remedy {
-    remedy.command(format!("kubectl -n {ns} get configmap external-cluster-user-command -o jsonpath='{{.data.args}}'"))
+/// `--upgrade` only adds capabilities, and the import leaves the key in a Secret that exists (in those of CSI before Rook 1.18).
+fn renew(remedy: Remedy, ns: &str, secret: &str, field: &str) -> Remedy {
+    let (ns, secret) = (quoted(ns), quoted(secret));
+    let patch = format!(r#"kubectl -n {ns} patch secret {secret} -p '{{"stringData":{{"{field}":"<key>"}}}}'"#);
+    remedy
+        .command(format!("kubectl -n {ns} get configmap external-cluster-user-command -o jsonpath='{{.data.args}}'"))
+        .later("on the provider, if capabilities are missing", &format!("{EXPORT} --upgrade"))
+        .later("if ceph auth get-key prints another key there", &patch)
 }
 
 fn operator_refused(cluster: &CephCluster, error: &str, refusal: Evidence) -> Finding {
@@ -92,11 +100,12 @@ fn operator_refused(cluster: &CephCluster, error: &str, refusal: Evidence) -> Fi
         "the provider's Ceph refuses the user of the operator (client.healthchecker): its key, name or fsid is wrong"
     );
     let remedy = Remedy::proved(say!(
-        "at the provider run create-external-cluster-resources.py of the installed Rook release again with the same flags and --upgrade, then import what it prints into {}",
+        "at the provider run create-external-cluster-resources.py of the installed Rook release again with the same flags and --upgrade, which adds capabilities. If the key has changed, write it into Secret {}/rook-ceph-mon, which an import leaves as it is, and restart the operator",
         cluster.metadata.namespace
     ));
     let evidence = Evidence::field(&object, "status.ceph.details.error", error);
-    Finding::critical(object, summary, import_again(remedy, &cluster.metadata.namespace)).evidence([refusal, evidence])
+    Finding::critical(object, summary, renew(remedy, &cluster.metadata.namespace, "rook-ceph-mon", "ceph-secret"))
+        .evidence([refusal, evidence])
 }
 
 fn csi_refused(class: &StorageClass, event: &Event, version: Option<Version>) -> Finding {
@@ -111,19 +120,21 @@ fn csi_refused(class: &StorageClass, event: &Event, version: Option<Version>) ->
         class.metadata.name
     );
     let remedy = if has_bug {
-        Remedy::proved(say!(
+        let remedy = Remedy::proved(say!(
             "upgrade Rook to 1.18.2 or later and import again: the import script of 1.18.0 and 1.18.1 writes the key of the CephFS user into the Secrets of RBD when it runs a second time"
-        ))
+        ));
+        import_again(remedy, &quoted(ns))
     } else {
-        Remedy::guided(say!(
-            "compare the user's key and capabilities at the provider; after a key rotation, a new cluster or an upgrade of Rook run create-external-cluster-resources.py there again with --upgrade, and import what it prints"
-        ))
+        let remedy = Remedy::guided(say!(
+            "after an upgrade of Rook run create-external-cluster-resources.py at the provider again with --upgrade, which adds capabilities; after a key rotation or with a new cluster write the user's present key into the Secret (adminKey in those of old CephFS drivers)"
+        ));
+        renew(remedy, ns, secret, "userKey")
     };
     let remedy =
         remedy.command(format!("kubectl -n {ns} get secret {secret} -o jsonpath='{{.data.userID}}' | base64 -d"));
     let objects = class_objects([class]);
     let object = objects.first().cloned().unwrap_or_else(|| driver_object(&class.provisioner));
-    Finding::warning(object.clone(), summary, import_again(remedy, ns)).since(event.first_seen()).evidence([
+    Finding::warning(object.clone(), summary, remedy).since(event.first_seen()).evidence([
         Evidence::event(event),
         Evidence::field(&object, "parameters", format!("provisioner-secret-name {secret}")),
     ])

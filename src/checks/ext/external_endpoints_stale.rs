@@ -2,6 +2,7 @@ use std::collections::BTreeSet;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::opr::restart;
 use crate::facts::{Facts, Gap, both, kinds, masked};
 use crate::objects::address::is_masked;
 use crate::objects::ceph::{MonMap, host};
@@ -9,6 +10,7 @@ use crate::objects::kube::ConfigMap;
 use crate::objects::rook::CephCluster;
 use crate::products::rook::MON_ENDPOINTS as ENDPOINTS;
 use crate::say;
+use crate::shell::quoted;
 
 check! {
     /// # What it looks at
@@ -27,8 +29,8 @@ check! {
     ///
     /// # Fix
     /// Let the operator follow the monitors (it looks every 45 seconds), or restart it. Only if none of the
-    /// listed monitors exists any more, write the new ones into `data`, as `name=address:port`, by running the
-    /// import script again; the operator then writes the configuration of CSI.
+    /// listed monitors exists any more, write the new ones into `data`, as `name=address:port`, and restart the
+    /// operator; it then writes the configuration of CSI.
     ///
     /// # References
     /// Rook: CRDs/Cluster/external-cluster; pkg/operator/ceph/cluster/mon/health.go (external monitors).
@@ -78,8 +80,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let operator_ns = &facts.cluster()?.operator_ns;
     let remedy = if all {
-        Remedy::guided(say!("run the import again at the provider and here: the operator cannot find new monitors when it knows none of them"))
-            .command(format!("kubectl -n {ns} get configmap {ENDPOINTS} -o jsonpath='{{.data.data}}'"))
+        Remedy::guided(say!("write the provider's present monitors into the ConfigMap, which an import leaves as it is, and restart the operator: it cannot find new monitors when it knows none of them"))
+            .command(format!("kubectl -n {ns} patch configmap {ENDPOINTS} --type merge -p {}", present(&quorum.monmap, data)))
+            .command(restart(operator_ns))
     } else if unwatched {
         Remedy::guided(say!("enable the health check of the monitors in the CephCluster, so that the operator follows the monitors"))
             .command(format!(
@@ -89,7 +92,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     } else {
         Remedy::guided(say!("restart the operator if its log does not say within minutes that it drops the monitors that left the quorum"))
             .command(format!("kubectl -n {operator_ns} logs deployment/rook-ceph-operator | grep 'external'"))
-            .command(format!("kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator"))
+            .command(restart(operator_ns))
     };
     let known: Vec<&str> = monmap.into_iter().collect();
     let setting = unwatched.then(|| {
@@ -106,6 +109,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         ])
         .evidence(setting);
     Ok(Answered::judged(vec![finding]))
+}
+
+/// The patch that lists the monitors of the monmap, in the protocol of the old list.
+fn present(monmap: &MonMap, old: &str) -> String {
+    let protocol = if old.contains(":3300") { "v2" } else { "v1" };
+    let mons = monmap.mons.iter().filter_map(|mon| {
+        let all = &mon.public_addrs.addrvec;
+        Some(format!("{}={}", mon.name, all.iter().find(|it| it.kind == protocol).or(all.first())?.addr))
+    });
+    quoted(&serde_json::json!({"data": {"data": mons.collect::<Vec<_>>().join(",")}}).to_string())
 }
 
 fn hosts(monmap: &MonMap) -> BTreeSet<&str> {

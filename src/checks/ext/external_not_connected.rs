@@ -81,8 +81,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         ns,
         ENDPOINTS,
         ns
-    ))
-    .command(format!("kubectl -n {ns} get cephcluster,configmap/{ENDPOINTS},secret/rook-ceph-mon"));
+    ));
+    let remedy = super::import_again(remedy, ns);
     let shown = missing.then(|| {
         let map = ObjectRef::new(crate::facts::kinds::CONFIG_MAP, ns, ENDPOINTS);
         Evidence::field(&map, "data.data", if endpoints.is_some() { "empty" } else { "the ConfigMap does not exist" })

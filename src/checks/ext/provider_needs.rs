@@ -204,8 +204,12 @@ fn out_of_quorum(cluster: &Cluster, quorum: &QuorumStatus, down: &HealthCheck) -
     };
     let summary = say!("{} of the provider is out of quorum: {}", who, monitors(quorum));
     let remedy = Remedy::proved(say!("bring the host of that monitor back; if it was removed for good, take the monitor out at the provider while the others have quorum"))
-        .command("ceph -s")
         .command("ceph quorum_status");
+    let remedy = outside.iter().map(|id| crate::shell::quoted(id)).fold(remedy, |remedy, id| {
+        remedy
+            .later("on its host, if that runs (Proxmox VE, packages)", &format!("systemctl restart ceph-mon@{id}"))
+            .later("if its host is gone for good", &format!("ceph mon remove {id}"))
+    });
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
         .detail("quorum")
         .at(outside.iter().map(|id| Place::daemon("mon", id)))
@@ -221,7 +225,9 @@ fn too_few(cluster: &Cluster, quorum: &QuorumStatus, hosts: usize) -> Option<Fin
     }
     let summary =
         say!("the provider has {} monitor(s) for {} hosts with OSDs: the loss of one stops the storage", mons, hosts);
-    let remedy = Remedy::advice(say!("let the provider run three monitors, on three hosts")).command("ceph mon dump");
+    let remedy = Remedy::advice(say!("let the provider run three monitors, on three hosts"))
+        .later("with Proxmox VE, on a host without a monitor", "pveceph mon create")
+        .later("with cephadm", "ceph orch apply mon 3");
     let names = quorum.monmap.mons.iter().map(|mon| mon.name.as_str()).collect::<Vec<_>>().join(", ");
     let finding = Finding::warning(ObjectRef::cluster(cluster), summary, remedy).detail("monitors");
     Some(finding.evidence([Evidence::ceph("quorum_status", format!("monmap: {names}"))]))

@@ -171,7 +171,14 @@ fn crashing(cluster: &CephCluster, pools: &[&Pool]) -> Finding {
         say!("Ceph 20.2.0 crashes OSDs of erasure coded pools with ec_optimizations: {} (tracker 71642)", names(pools));
     let remedy = Remedy::advice(say!(
         "upgrade Ceph to 20.2.2 or later before more is written to these pools; the flag cannot be taken back"
-    ));
+    ))
+    .later(
+        "while Ceph is healthy, with this release or a later one",
+        &format!(
+            r#"kubectl -n {} patch cephcluster {} --type merge -p '{{"spec":{{"cephVersion":{{"image":"quay.io/ceph/ceph:v20.2.2"}}}}}}'"#,
+            cluster.metadata.namespace, cluster.metadata.name
+        ),
+    );
     finding(cluster, Severity::Warning, (summary, remedy), "ec-optimizations").evidence(flags(pools))
 }
 

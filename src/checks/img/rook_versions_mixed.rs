@@ -5,7 +5,7 @@ use jiff::SignedDuration;
 use super::{DAEMONS, is_rolling};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::opr::{ago, older, operator, operator_pod};
+use crate::checks::opr::{ago, older, operator, operator_pod, restart};
 use crate::facts::tables::DeploymentRow;
 use crate::facts::{Cluster, Facts, Gap, both, kinds};
 use crate::objects::kube::Deployment;
@@ -121,7 +121,8 @@ fn finding(cluster: &Cluster, expected: &str, behind: &[&DeploymentRow], since: 
         "find what blocks their update: a reconcile that fails, HEALTH_ERR, or the label do-not-reconcile; the operator then updates them"
     ))
     .command(format!("kubectl -n {ns} get deployments -l rook_cluster={ns},{LABEL}!={expected} -L {LABEL},ceph.rook.io/do-not-reconcile"))
-    .command(format!("kubectl -n {ns} get cephcluster,cephfilesystem,cephobjectstore"));
+    .command(format!("kubectl -n {ns} get cephcluster,cephfilesystem,cephobjectstore"))
+    .later("if none of these blocks it, for a new reconcile of all", &restart(&cluster.operator_ns));
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).also(objects)
 }
 

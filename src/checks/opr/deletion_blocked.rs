@@ -148,13 +148,17 @@ fn dependents(message: &str) -> Text {
 fn finding(facts: &Facts<'_>, object: ObjectRef, meta: &Meta, why: Text, evidence: Evidence) -> Finding {
     let since = meta.deletion_timestamp;
     let age = since.map_or_else(String::new, |at| ago(facts, at));
+    let (ns, kind) = (&object.namespace, object.kind.to_lowercase());
+    let home = facts.cluster().map_or(ns, |cluster| &cluster.operator_ns);
+    let restore =
+        format!("kubectl rook-ceph --operator-namespace {home} -n {ns} restore-deleted {kind}s {}", object.name);
     let summary = say!("{} {} has been in deletion for {}: {}", object.kind, object.name, age, why);
     let remedy = Remedy::proved(say!("if the deletion was meant, delete what it waits for (volumes and buckets first: this destroys data); if it was a mistake, touch nothing and follow Rook's \"Restoring CRDs After Deletion\""))
         .command(format!(
             "kubectl -n {} get cephblockpool,cephfilesystem,cephfilesystemsubvolumegroup,cephobjectstore,cephobjectstoreuser,cephclient",
             object.namespace
         ))
-        .command(format!("kubectl -n {} describe {} {}", object.namespace, object.kind.to_lowercase(), object.name));
+        .later("if it was a mistake, with the plugin rook-ceph", &restore);
     let stamp =
         Evidence::field(&object, "metadata.deletionTimestamp", since.map_or_else(String::new, |at| at.to_string()));
     Finding::warning(object, summary, remedy).since(since).evidence([stamp.at(since), evidence])

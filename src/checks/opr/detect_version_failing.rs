@@ -132,8 +132,8 @@ fn undeleted(facts: &Facts<'_>, map: &ConfigMap) -> Finding {
     let since = map.metadata.deletion_timestamp;
     let age = since.map_or_else(String::new, |at| ago(facts, at));
     let summary = say!("the operator waits for the deletion of ConfigMap {}, which has taken {}", JOB, age);
-    let remedy = Remedy::guided(say!("see whose finalizers hold it, and let that controller do its work"))
-        .command(format!("kubectl -n {} get cm {JOB} -o jsonpath='{{.metadata.finalizers}}'", map.metadata.namespace));
+    let remedy = Remedy::guided(say!("bring back the controller of the quoted finalizer, or take the finalizer away: the ConfigMap only holds the answer of an earlier job"))
+        .later("if that controller is gone", &format!(r#"kubectl -n {} patch configmap {JOB} --type json -p '[{{"op":"remove","path":"/metadata/finalizers"}}]'"#, map.metadata.namespace));
     let evidence = Evidence::field(&object, "metadata.finalizers", map.metadata.finalizers.join(", ")).at(since);
     Finding::warning(object, summary, remedy).since(since).evidence([evidence])
 }

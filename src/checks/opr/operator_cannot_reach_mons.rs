@@ -104,10 +104,16 @@ fn finding(facts: &Facts<'_>, running: &[&str]) -> Result<Finding, Gap> {
 
 fn refused(object: ObjectRef, cluster: &CephCluster) -> Finding {
     let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
+    let patch = |cephx: &str| {
+        format!(
+            r#"kubectl -n {ns} patch cephcluster {name} --type merge -p '{{"spec":{{"security":{{"cephx":{{{cephx}}}}}}}}}'"#
+        )
+    };
     let summary = say!("the monitors answer the operator and refuse its key");
     let remedy = Remedy::proved(say!("if allowedCiphers of the CephCluster leaves out aes, allow aes and aes256k again with daemon.keyType aes; once every monitor runs with --mon-auth-emergency-allowed-ciphers take keyType back"))
         .command(format!("kubectl -n {ns} get cephcluster {name} -o jsonpath='{{.spec.security.cephx}}{{\"\\n\"}}{{.status.cephx}}'"))
-        .command(format!("kubectl -n {} logs deploy/{OPERATOR} --tail=20", object.namespace));
+        .later("if allowedCiphers leaves out aes", &patch(r#""allowedCiphers":["aes","aes256k"],"daemon":{"keyType":"aes"}"#))
+        .later("when every monitor runs with that flag", &patch(r#""daemon":{"keyType":null}"#));
     Finding::critical(object, summary, remedy).also([ObjectRef::of::<CephCluster>(&cluster.metadata)])
 }
 

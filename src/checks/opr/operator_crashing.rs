@@ -3,6 +3,7 @@ use jiff::SignedDuration;
 use super::{OPERATOR, older, operator_object, operator_pod};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::known::{cure_of, named_by};
 use crate::facts::{Facts, Gap, Log, LogLine, Settled};
 use crate::knowledge::Step;
 use crate::objects::kube::{ContainerStatus, Pod, Terminated};
@@ -31,7 +32,7 @@ check! {
     /// Rook: Troubleshooting/common-issues, "Troubleshooting Techniques"; Upgrade/rook-upgrade on CRDs and common
     /// resources. Kubernetes: Pod Lifecycle, "Container restarts", on the meaning of CrashLoopBackOff.
     "OPR002" "operator-crashing" Opr,
-    needs: [OperatorPods, Objects, Logs],
+    needs: [Operators, OperatorPods, Objects, Logs],
     breaks: OperatorLives,
 }
 
@@ -89,17 +90,20 @@ fn finding(
     let object = ObjectRef::pod(pod);
     let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
     let killed = end.is_some_and(|end| end.reason == "OOMKilled");
-    let (why, fix, lacks) = if killed {
-        (say!("it is OOMKilled"), say!("give it more memory, or no limit"), Some(&[State::PodLives][..]))
+    let (why, remedy, lacks) = if killed {
+        let raise = format!("kubectl -n {ns} set resources deployment {OPERATOR} -c {OPERATOR} --limits=memory=1Gi");
+        (
+            say!("it is OOMKilled"),
+            Remedy::guided(say!("give it more memory, or no limit")).later("if its limit is lower", &raise),
+            Some(&[State::PodLives][..]),
+        )
     } else if let Some(failure) = words.and_then(|line| Step::OperatorStart.failure(&line.text)) {
-        (failure.why(), failure.cure(), failure.lacks.as_deref())
+        (failure.why(), cure_of(failure, &named_by(facts, &object)), failure.lacks.as_deref())
     } else {
-        (say!("its last log lines say why"), say!("repair what its last log lines name"), None)
+        (say!("its last log lines say why"), Remedy::guided(say!("repair what its last log lines name")), None)
     };
     let summary = say!("the operator crashes ({} restarts): {}", status.restart_count, why);
-    let remedy = Remedy::guided(fix)
-        .command(format!("kubectl -n {ns} logs deploy/{OPERATOR} --previous --tail=50"))
-        .command(format!("kubectl -n {ns} describe pod {name}"));
+    let remedy = remedy.command(format!("kubectl -n {ns} logs deploy/{OPERATOR} --previous --tail=50"));
     let excerpt = match end {
         Some(end) => format!("exit code {}, reason {}, {} restarts", end.exit_code, end.reason, status.restart_count),
         None => format!("{}, {} restarts", status.waiting_reason(), status.restart_count),

@@ -3,9 +3,11 @@ use jiff::SignedDuration;
 use super::{OPERATOR, ago, older, operator, operator_object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::img::rook_versions_mixed::LABEL;
 use crate::facts::{Facts, Gap, Settled};
 use crate::objects::kube::{Deployment, condition};
 use crate::say;
+use crate::shell::quoted;
 
 check! {
     /// # What it looks at
@@ -29,7 +31,7 @@ check! {
     /// # References
     /// Rook: Troubleshooting/common-issues; kubectl-rook-ceph: `mons restore-quorum` and `maintenance` scale it to 0.
     "OPR001" "operator-down" Opr,
-    needs: [Operators, OperatorPods],
+    needs: [Operators, OperatorPods, MonDeployments],
     breaks: OperatorRuns,
 }
 
@@ -38,7 +40,7 @@ const GRACE: SignedDuration = SignedDuration::from_mins(2);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let object = operator_object(facts)?;
-    let Some(operator) = operator(facts)? else { return Ok(Answered::judged(vec![absent(object)])) };
+    let Some(operator) = operator(facts)? else { return Ok(Answered::judged(vec![absent(facts, object)?])) };
     if operator.spec.replicas == Some(0) {
         return Ok(Answered::judged(vec![scaled_down(facts, operator, object)?]));
     }
@@ -69,12 +71,17 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(vec![finding]))
 }
 
-fn absent(object: ObjectRef) -> Finding {
+fn absent(facts: &Facts<'_>, object: ObjectRef) -> Result<Finding, Gap> {
+    let mons = facts.mon_deployments().settled()?.unwrap_or_default();
+    let release =
+        mons.iter().find_map(|mon| mon.metadata.labels.get(LABEL)).map_or("<release>".to_owned(), |it| quoted(it));
+    let chart = format!("rook-ceph rook-ceph --repo https://charts.rook.io/release --version {release}");
     let evidence = Evidence::field(&object, "metadata", "no such Deployment");
     let summary = say!("the namespace {} has no Deployment {}", object.namespace, OPERATOR);
     let remedy = Remedy::guided(say!("install the operator again in the version that the cluster had (`rook-version` on the daemons' Deployments); the custom resources and the data are untouched"))
-        .command("kubectl get deploy -A -L rook-version -l rook_cluster | head");
-    Finding::warning(object, summary, remedy).evidence([evidence])
+        .later("with Helm, and your values", &format!("helm -n {} upgrade --install {chart} -f values.yaml", object.namespace))
+        .later(&format!("without Helm, with your manifests of {release}"), "kubectl apply -f common.yaml -f operator.yaml");
+    Ok(Finding::warning(object, summary, remedy).evidence([evidence]))
 }
 
 fn scaled_down(facts: &Facts<'_>, operator: &Deployment, object: ObjectRef) -> Result<Finding, Gap> {

@@ -3,7 +3,7 @@ use std::collections::BTreeMap;
 use jiff::{SignedDuration, Timestamp};
 
 use super::failures::CONFLICT;
-use super::{OPERATOR, older, operator_log};
+use super::{OPERATOR, older, operator_log, restart};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Log, LogLine, Select, View};
@@ -28,6 +28,7 @@ check! {
     ///
     /// # Fix
     /// Restart the operator: it looks at every resource anew.
+    /// `kubectl rookdoctor fix OPR016` does that.
     ///
     /// # References
     /// Rook: pull request 12247 (mirror daemons, mended in 1.11.7), issue 16641 (RADOS namespaces, mended in 1.18.8).
@@ -124,7 +125,8 @@ fn finding(facts: &Facts<'_>, waiting: Waiting<'_>, means: &Words) -> Finding {
     let remedy = Remedy::proved(say!(
         "restart the operator, which then looks at every resource again. The newest patch release of Rook comes back by itself"
     ))
-    .command(format!("kubectl -n {ns} rollout restart deployment {OPERATOR}"));
+    .command(restart(ns))
+    .auto();
     let status = Evidence::field(
         &waiting.object,
         "status.phase",

@@ -36,6 +36,6 @@ expect:
   finds:
     - code: CSI005
       severity: critical
-      says: ["port 8080", ingress-nginx-controller, rook-ceph-rgw-s3-a, "didn't have free ports"]
+      says: ["edit daemonset ingress-nginx-controller", "port 8080", ingress-nginx-controller, rook-ceph-rgw-s3-a, "didn't have free ports"]
   roots: [CSI005]
   below: {NODE008: CSI005}

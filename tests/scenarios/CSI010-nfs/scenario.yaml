@@ -38,5 +38,6 @@ expect:
     id: CSI010/PersistentVolumeClaim/apps/share
     says:
     - Ceph refuses the key
+    - rollout restart deployment rook-ceph-operator
   roots:
   - CSI010

@@ -32,5 +32,6 @@ expect:
     severity: critical
     says:
     - the node plugin of this driver does not run on this node
+    - app in (csi-
   roots:
   - CSI011

@@ -9,4 +9,4 @@ expect:
     severity: warning
     says:
     - node object of birch-w1 is gone
-    - kubectl describe volumeattachment csi-2348bcd2
+    - kubectl delete volumeattachment csi-2348bcd2

@@ -17,4 +17,4 @@ expect:
     - code: EXT001
       id: "EXT001/CephCluster/rook-ceph-external/rook-ceph-external"
       severity: critical
-      says: ["ConfigMap rook-ceph-mon-endpoints is missing in rook-ceph-external", "common-external.yaml"]
+      says: ["--namespace rook-ceph-external --format bash", "ConfigMap rook-ceph-mon-endpoints is missing in rook-ceph-external", "common-external.yaml"]

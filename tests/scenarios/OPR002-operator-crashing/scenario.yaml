@@ -14,5 +14,5 @@ write:
     2024-07-09T07:45:31.004Z [signal SIGSEGV: segmentation violation code=0x1 addr=0x18 pc=0x1f3c2a4]
     2024-07-09T07:45:31.004Z goroutine 1211 [running]:
 expect:
-  finds: [{code: OPR002, id: OPR002/Pod/rook-ceph/rook-ceph-operator@birch-w3, severity: warning, says: ["2 restarts): it panics", "exit code 2", "SIGSEGV"]}]
+  finds: [{code: OPR002, id: OPR002/Pod/rook-ceph/rook-ceph-operator@birch-w3, severity: warning, says: ["set image deployment/rook-ceph-operator", "2 restarts): it panics", "exit code 2", "SIGSEGV"]}]
   roots: [OPR002]

@@ -9,4 +9,4 @@ add:
     objects:
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: rook-ceph-detect-version, namespace: rook-ceph, creationTimestamp: "2024-07-09T07:20:00Z", deletionTimestamp: "2024-07-09T07:30:00Z", finalizers: [backup.example.org/protect]}, data: {retcode: "0"}}
 expect:
-  finds: [{code: OPR010, id: OPR010/ConfigMap/rook-ceph/rook-ceph-detect-version, severity: warning, says: ["which has taken 22 min", backup.example.org/protect]}]
+  finds: [{code: OPR010, id: OPR010/ConfigMap/rook-ceph/rook-ceph-detect-version, severity: warning, says: ["/metadata/finalizers", "which has taken 22 min", backup.example.org/protect]}]
