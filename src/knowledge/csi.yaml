@@ -3062,7 +3062,7 @@ messages:
   releases: 'rook >=1.16'
   means: 'Ceph runs in a Multus network, and this node has no way into it, so its first try to mount the volume hangs'
   cure: 'Newer releases of Rook mount from the host network: give every node an address on the public network of Multus, or a route to the addresses of its pods, and set CSI_ENABLE_HOST_NETWORK to "true". The docs of Rook tell how, and "rook multus validation run" tests it. Then restart the nodes one by one.'
-  run: ['kubectl get net-attach-def -A -o yaml']
+  run: ['# when every node reaches the public network, before Rook 1.20: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_HOST_NETWORK":"true"}}''', 'kubectl get net-attach-def -A -o yaml']
   seen: 'MountVolume.MountDevice failed for volume "pvc-76c24577" : rpc error: code = Aborted desc = an operation with the given Volume ID 0001-0009-rook-ceph-0000000000000002-1793a77d already exists'
   source: https://github.com/rook/rook/issues/16427
 - says: 'ailed to lock volume ID {volume}: rados: ret=-1,'

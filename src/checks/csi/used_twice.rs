@@ -62,7 +62,13 @@ fn remedy(claim: &str, node: &str, pod: &Pod, user: Option<&Pod>) -> Remedy {
             format!("{kind} {owner}")
         ));
         let Some((kind @ ("Deployment" | "StatefulSet"), waiting)) = pod.workload() else {
-            return remedy.command(format!("kubectl -n {ns} get pods -o wide"));
+            return match kind {
+                "Deployment" | "StatefulSet" => remedy.later(
+                    &format!("to hand the volume over, if {owner} may stop"),
+                    &format!("kubectl -n {ns} scale {} {owner} --replicas=0", kind.to_lowercase()),
+                ),
+                _ => remedy.command(format!("kubectl -n {ns} get pods -o wide")),
+            };
         };
         let there =
             serde_json::json!({"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/hostname": node}}}}});
