@@ -41,6 +41,7 @@ static ALL: &[(&Check, Fix, Reach)] = &[
     (&ovn::kube_ovn_controller_unhealthy::CHECK, restart_kube_ovn::plan, restart_kube_ovn::REACH),
     (&ovn::stale_after_reboot::CHECK, restart_ovs::plan, restart_ovs::REACH),
     (&opr::reconcile_stalled::CHECK, restart_operator::plan, restart_operator::REACH),
+    (&opr::resource_forgotten::CHECK, restart_operator::plan, restart_operator::REACH),
     (&opr::do_not_reconcile_left::CHECK, reconcile_again::plan, reconcile_again::REACH),
     (&osd::osd_flags_left::CHECK, unset_flags::plan, unset_flags::REACH),
     (&ceph::pool_application_missing::CHECK, enable_application::plan, enable_application::REACH),

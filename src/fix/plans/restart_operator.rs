@@ -1,4 +1,4 @@
-//! OPR005: the operator that stands still is restarted.
+//! OPR005, OPR016: the operator that stands still, or has forgotten a resource, is restarted.
 //!
 //! Ceph serves without it, and a new operator begins its reconcile from the start. Without a quorum it would only wait
 //! again and forget since when monitors are away, so that is refused. A reconcile also prepares disks: those that a

@@ -41,6 +41,7 @@ pub const CASES: &[Case] = &[
         heals: the_new_operator_reconciles,
         changes: &[],
     },
+    Case { name: "OPR016", on: "OPR016-mirror-forgotten", fix: "OPR016", heals: the_mirror_is_made, changes: &[] },
     Case {
         name: "IMG006",
         on: "IMG006-a-patch-behind",
@@ -78,6 +79,12 @@ fn the_new_operator_reconciles(double: &Double) {
             let conditions = object["status"]["conditions"].as_array_mut().unwrap();
             conditions.retain(|condition| condition["type"] != "Progressing");
         });
+    });
+}
+
+fn the_mirror_is_made(double: &Double) {
+    double.on("DELETE /api/v1/namespaces/rook-ceph/pods/rook-ceph-operator-*", |cluster| {
+        cluster.edit("rook-ceph", "cephrbdmirrors", "to-site-b", |object| object["status"]["phase"] = "Ready".into());
     });
 }
 
