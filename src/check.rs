@@ -34,6 +34,8 @@ pub struct Check {
     pub is_symptom: bool,
     /// Its findings report the loss of sight itself.
     pub about_sight: bool,
+    /// What it warns of hurts nobody by itself, and often stands beside a fault: `noout`, which people set first.
+    pub is_risk: bool,
     pub run: fn(&Facts<'_>) -> Result<Answered, Gap>,
 }
 
@@ -62,12 +64,14 @@ macro_rules! check {
         $(breaks: $broken:ident,)?
         $(shows: $shown:ident,)?
         $(about_sight: $about_sight:literal,)?
+        $(is_risk: $is_risk:literal,)?
     ) => {
         $(#[doc = $doc])+
         pub static CHECK: $crate::check::Check = $crate::check::Check {
             $(state: $crate::state::State::$broken, is_symptom: false,)?
             $(state: $crate::state::State::$shown, is_symptom: true,)?
             $(about_sight: $about_sight,)?
+            $(is_risk: $is_risk,)?
             ..$crate::check::Check {
                 code: $code,
                 name: $name,
@@ -77,6 +81,7 @@ macro_rules! check {
                 state: $crate::state::State::Advised,
                 is_symptom: false,
                 about_sight: false,
+                is_risk: false,
                 run,
             }
         };

@@ -267,16 +267,15 @@ fn read(facts: &Facts<'_>, found_by: &Found, depth: Depth) -> Result<Option<Read
         return Ok(Some(known));
     }
     // General words are no match for a remedy that does something.
-    let told = told.filter(|told| told.weight().0 || finding.remedy.is_open || only_looks(&finding.remedy));
+    let is_open = finding.remedy.is_open || only_looks(&finding.remedy);
+    let told = told.filter(|told| told.weight().0 || is_open);
     // General words do not stand alone where a log says more, though nobody knows its words.
     let mut told = match (told, first_fault(&about)) {
         (Some(told), Some(fault)) if !told.weight().0 && told.evidence != fault.evidence => {
             Some(Reading { beside: Some(fault.evidence), ..told })
         }
         (Some(told), _) => Some(told),
-        (None, fault) => {
-            fault.or_else(|| hanging(&about)).filter(|_| finding.remedy.is_open || only_looks(&finding.remedy))
-        }
+        (None, fault) => fault.or_else(|| hanging(&about)).filter(|_| is_open).or_else(|| last_words(finding, &about)),
     };
     if let Some(reading) = &mut told
         && let Some(binding) = misbound::behind(facts, &reading.evidence.excerpt)?
@@ -307,6 +306,14 @@ fn first_fault(sayings: &[Saying]) -> Option<Reading> {
         beside: None,
         is_aside: false,
     })
+}
+
+/// What a program was at when it ended, where no log is quoted yet: one that is killed names no fault.
+fn last_words(finding: &Finding, sayings: &[Saying]) -> Option<Reading> {
+    let is_quoted = finding.evidence.iter().any(|evidence| Saying::of(evidence).is_of_log);
+    let last = sayings.iter().find(|saying| saying.is_last && !is_quoted)?;
+    let evidence = Evidence { field: "last line".to_owned(), ..last.evidence.clone() };
+    Some(Reading { why: Why::Unknown, evidence, beside: None, is_aside: false })
 }
 
 /// The last words of a program that hangs.

@@ -150,11 +150,6 @@ pub(crate) fn patch_cluster(cluster: &Cluster, spec: &str) -> String {
     format!(r#"kubectl -n {} patch cephcluster {} --type merge -p '{{"spec":{{{spec}}}}}'"#, cluster.ns, cluster.name)
 }
 
-/// The operator looks for new disks, and at where the monitors are, when it starts.
-pub(crate) fn restart_operator(cluster: &Cluster) -> String {
-    format!("kubectl -n {} rollout restart deployment rook-ceph-operator", cluster.operator_ns)
-}
-
 /// A cluster this young is still being made.
 pub(crate) fn is_new(cluster: &CephCluster, now: Timestamp) -> bool {
     let created = cluster.metadata.creation_timestamp;

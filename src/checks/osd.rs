@@ -46,9 +46,10 @@ mod wrong_weight;
 
 use std::collections::BTreeMap;
 
-use crate::check::{ObjectRef, Place};
+use crate::check::{ObjectRef, Place, Remedy};
+use crate::checks::ceph::ceph_command;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Settled, kinds};
+use crate::facts::{Cluster, Facts, Gap, Settled, kinds};
 use crate::objects::multus::selections;
 
 /// The pods of one OSD: usually one; while a node is lost, the old one and its replacement.
@@ -115,4 +116,12 @@ pub(crate) fn networks(facts: &Facts<'_>, roles: &[&str]) -> Result<Vec<Place>, 
 /// `osd.1, osd.4`
 pub(crate) fn names(osds: impl IntoIterator<Item = i64>) -> String {
     osds.into_iter().map(|id| format!("osd.{id}")).collect::<Vec<_>>().join(", ")
+}
+
+/// Adds what is done with an OSD that is down, whatever the reason: keep its data where it is, or have it copied.
+fn meanwhile(remedy: Remedy, cluster: &Cluster, id: i64) -> Remedy {
+    let ceph = |words: &str| ceph_command(cluster, &format!("osd {words} osd.{id}"));
+    remedy
+        .later("if it is back within the hour, so that no data moves (rm-noout ends that)", &ceph("add-noout"))
+        .later("if it takes longer, and the other OSDs have room for its data", &ceph("out"))
 }

@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use super::Placed;
 use crate::check::Severity;
 
-/// Root causes: the worst by themselves or by what follows from them; of those what holds more others back, a fault
-/// before what only shows one, then in the order of the catalogue, from the ground up.
+/// Root causes: the worst by themselves or by what follows from them; of those what holds more others back, what hurts
+/// before a risk, a fault before what only shows one, then in the order of the catalogue, from the ground up.
 pub(super) fn rank(findings: &mut [Placed]) -> Vec<usize> {
     let is_root = |placed: &Placed| placed.finding.severity > Severity::Info && placed.causes.is_empty();
     let roots: Vec<usize> = (0..findings.len()).filter(|&at| is_root(&findings[at])).collect();
@@ -24,6 +24,7 @@ fn rank_of(findings: &[Placed], at: usize, below: &BTreeSet<usize>) -> impl Ord 
     (
         Reverse(worst),
         Reverse(below.len()),
+        placed.check.is_risk && placed.finding.severity < Severity::Critical,
         placed.check.is_symptom,
         placed.check.area,
         placed.check.code,

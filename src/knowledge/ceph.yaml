@@ -3159,7 +3159,7 @@ messages:
   lasts: true
   means: 'the mirror does not reach the monitors of the second cluster, or they refuse its key'
   cure: 'Open ports 3300 and 6789 and those of the OSDs (6800 to 7568) to the second cluster; its mons need addresses that are reachable from here, mostly host networking. If the key was rotated there, exchange the bootstrap token again.'
-  run: ['kubectl -n {ns} get cephblockpools -o custom-columns=NAME:.metadata.name,PEERS:.status.mirroringInfo']
+  run: ['kubectl -n {ns} get cephblockpools -o custom-columns=NAME:.metadata.name,PEERS:.status.mirroringInfo', '# if firewalld closes them: firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload  # on each host of the second cluster']
   seen: 'rbd::mirror::PoolReplayer: init_rados: error connecting to remote peer uuid: 3f1c cluster: site-b client: client.rbd-mirror-peer: (110) Connection timed out'
   source: https://github.com/ceph/ceph/blob/main/src/tools/rbd_mirror/PoolReplayer.cc
 - says: 'local image does not support journaling'

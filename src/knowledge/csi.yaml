@@ -285,7 +285,7 @@ messages:
 - says: 'wrong fs type, bad option, bad superblock on /dev/{device}'
   means: 'the kernel of this node cannot read the file system of the volume: it was made by newer XFS tools than the kernel knows, or it is damaged'
   cure: 'Upgrade the kernel of this node, or run the pod on a newer one, if its kernel log (dmesg) says "Superblock has unknown ... features"; for new volumes ext4 helps too (csi.storage.k8s.io/fstype). Otherwise take a snapshot first, then repair with fsck or xfs_repair. Never format the volume.'
-  run: ['kubectl get nodes -o wide']
+  run: ['kubectl get nodes -o wide', '# if the kernel is too old, so that the pod goes elsewhere: kubectl cordon {node}']
   seen: 'mount failed: exit status 32 Output: mount: /var/lib/kubelet/plugins/kubernetes.io/csi/globalmount: wrong fs type, bad option, bad superblock on /dev/rbd0, missing codepage or helper program, or other error.'
   source: https://github.com/ceph/ceph-csi/issues/966
 - says: 'desc = flatten in progress'
@@ -344,7 +344,7 @@ messages:
 - says: 'rbd: map failed: (110) Connection timed out'
   means: the kernel of this node gets no answer from monitors or OSDs
   cure: Open ports 3300, 6789 and 6800-7568 from this node to all monitor and OSD addresses; volumes can be created while only the OSDs are blocked. For an external cluster check that the nodes have a route to its public network. Look for OSDs that are down as well.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd dump']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd dump', '# if firewalld closes them: firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload  # on each host of Ceph, if it is on the host network']
   seen: 'rbd: sysfs write failed rbd: map failed: (110) Connection timed out'
   source: https://github.com/rook/rook/issues/12759
 - says: 'rbd: map failed: (108) Cannot send after transport endpoint shutdown'
@@ -385,12 +385,14 @@ messages:
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/5.15.0-1060-kvm'
   source: 'https://github.com/rook/rook/blob/master/Documentation/Getting-Started/Prerequisites/prerequisites.md'
 - says: could not insert 'ceph'
+  lasts: true
   means: the container cannot load the kernel module ceph on this node; its modprobe is often older than the modules of the node
   cure: Load the module on the node itself with "modprobe ceph", and write ceph into /etc/modules-load.d/ceph.conf, so that it is loaded at every boot. Then delete the node plugin pod. If modprobe fails there too, reinstall the package linux-modules of the running kernel, or sign the module for Secure Boot.
   run: ['modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf  # on {node}']
   seen: 'modprobe failed (an error (exit status 1) occurred while running modprobe args: [ceph]): "modprobe: ERROR: could not insert ''ceph'': Exec format error\n"'
   source: https://github.com/canonical/microk8s/issues/4362
 - says: could not insert 'rbd'
+  lasts: true
   means: the container cannot load the kernel module rbd on this node; its modprobe is often older than the modules of the node
   cure: Load the module on the node itself with "modprobe rbd", and write rbd into /etc/modules-load.d/ceph.conf, so that it is loaded at every boot. Then delete the node plugin pod. If modprobe fails there too, reinstall the package linux-modules of the running kernel, or sign the module for Secure Boot.
   run: ['modprobe rbd && echo rbd >> /etc/modules-load.d/ceph.conf  # on {node}']
@@ -608,7 +610,7 @@ messages:
 - says: 'mount error: no mds'
   means: no MDS of the file system is active, or the mount uses a protocol that does not fit the monitor port
   cure: 'Bring the rook-ceph-mds pods back to Ready. If "ceph fs status" shows an active MDS, correct spec.csi.cephfs.kernelMountOptions of the CephCluster: port 3300 needs ms_mode=prefer-crc (or secure), port 6789 must have no ms_mode.'
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mds', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status']
+  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mds', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status', '# if an MDS is active, the monitors have port 3300, and no other options are set: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''']
   seen: 'mount error: no mds (Metadata Server) is up. The cluster might be laggy, or you may not be authorized'
   source: https://github.com/rook/rook/issues/15223
 - says: 'mount error 13 = Permission denied'
@@ -629,7 +631,7 @@ messages:
 - says: 'mount error 110 = Connection timed out'
   means: the kernel of this node gets no answer from the monitors or the MDS
   cure: 'Open ports 3300, 6789 and 6800-7568 from this node to monitors, MDS and OSDs, and look whether they run. If the message has port 3300 without ms_mode, set spec.csi.cephfs.kernelMountOptions: ms_mode=prefer-crc.'
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mds -o wide']
+  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mds -o wide', '# if firewalld closes them: firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload  # on each host of Ceph, if it is on the host network']
   seen: 'mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/issues/11521
 - says: 'mount error 110 ='

@@ -3866,7 +3866,7 @@ messages:
   lasts: true
   means: '{field} must be set, and the manifest leaves it out'
   cure: 'Add it. If it stands there, see whether it is indented wrongly or belongs to another release of the definitions (CRDs).'
-  run: ['kubectl explain cephcluster.spec']
+  run: ['# if the CRDs are of another release than who writes the object: kubectl apply --server-side --force-conflicts -f <file>']
   seen: 'The CephObjectStore "my-store" is invalid: spec.gateway.instances: Required value'
   source: https://github.com/kubernetes/apimachinery/blob/master/pkg/util/validation/field/errors.go
 - says: '{field} in body should match ''{pattern}'''

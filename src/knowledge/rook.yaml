@@ -1257,7 +1257,7 @@ messages:
 - says: 'failed enabling ceph fs "{fs}"'
   means: Ceph refuses to make the filesystem {fs} from its pools, mostly because its first data pool is already marked for another use, such as NFS or RBD
   cure: Give the CephFilesystem pools of its own, which no RBD or NFS uses ("ceph osd pool ls detail" shows the mark). Do not change the mark of a pool that holds data of another kind.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool ls detail', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool ls detail', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls', '# to give its pools other names: kubectl -n {ns} edit cephfilesystem {fs}']
   seen: 'failed to create filesystem "myfs": failed enabling ceph fs "myfs": exit status 22'
   source: https://github.com/rook/rook/issues/9336
 - says: 'ignoring reserved name "{name}"'
@@ -2803,6 +2803,7 @@ messages:
   lasts: true
   means: 'the name of a device set, with what Rook adds to it, is longer than the 63 characters that Kubernetes allows'
   cure: 'Choose a shorter name for the entry of spec.storage.storageClassDeviceSets, at most about 40 characters. Rename only a set that has no OSDs yet: for another name Rook makes new PVCs.'
+  run: ['kubectl -n {ns} edit cephcluster {cluster}']
   seen: 'Job.batch "rook-ceph-osd-prepare-1a2b" is invalid: spec.template.spec.volumes[10].name: Invalid value: "ocs-deviceset-local-volume-storageclass-of-the-large-disks-0-data-0abc": must be no more than 63 characters'
   source: https://github.com/rook/rook/commit/6f5cc9b01
 - says: 'must not contain dots'
@@ -8852,6 +8853,29 @@ messages:
   run: ['kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"migration":{"confirmation":null},"store":{"updateStore":null}}}}''']
   seen: 'I | op-osd: migration is required for OSD.3 due to change in encryption settings from true to false in storageClassDeviceSet ""'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/migrate.go
+- says: 'failed to enable stretch cluster election strategy: exit status 22'
+  lasts: true
+  means: since Squid, Ceph refuses to set the election strategy of a cluster that is in stretch mode already, and this release of Rook sets it in every reconcile
+  cure: Upgrade Rook to 1.20.7 or later, which leaves that step out. Until then Ceph serves as before, but no change of the CephCluster takes effect; do not switch stretch mode off for it.
+  run: ['# with 1.20.7 or later, after its crds.yaml and common.yaml: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:<release>']
+  seen: 'failed to configure stretch mons: failed to enable stretch cluster: failed to enable stretch cluster election strategy: exit status 22'
+  source: https://github.com/rook/rook/issues/18287
+- says: 'exit status 22'
+  in: ['rook-ceph-operator', 'cephcluster', 'cephblockpool', 'cephfilesystem', 'cephobjectstore']
+  weak: true
+  means: Ceph refuses the command of this step as invalid (EINVAL)
+  cure: 'If it began with a change, correct the value that this step takes from the resource. If it began with an upgrade of Ceph, the new release no longer takes what this Rook sends: upgrade Rook to its newest patch release. The audit log of the monitors has the command; run by hand, it tells the reason.'
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph log last 50 debug audit', '# if it began with a change: kubectl -n {object_ns} edit {object_kind} {object}']
+  seen: 'failed to set pool property "compression_mode" on pool "fast": exit status 22'
+  source: https://github.com/ceph/ceph/blob/main/src/ceph.in
+- says: 'exit status 2'
+  in: ['cephcluster', 'cephblockpool', 'cephfilesystem', 'cephobjectstore']
+  weak: true
+  means: 'Ceph does not have what this step needs (ENOENT): a pool, a filesystem, a user or a rule'
+  cure: Correct the name in the resource if it is wrong. If somebody removed that thing in Ceph, or the step that makes it has failed, make it again or repair that step; the operator tries again by itself.
+  run: ['# if a name is wrong: kubectl -n {object_ns} edit {object_kind} {object}']
+  seen: 'failed to get filesystem "projects": exit status 2'
+  source: https://github.com/ceph/ceph/blob/main/src/ceph.in
 failures:
 - step: disk-search
   says: ['KeyError: ''osd_id''']

@@ -3,8 +3,22 @@
 use crate::check::Remedy;
 
 /// Words of a command, at the place of its verb, that change nothing.
-const LOOKS: &[&str] =
-    &["get", "describe", "logs", "top", "events", "explain", "api-resources", "version", "status", "history", "can-i"];
+const LOOKS: &[&str] = &[
+    "get",
+    "describe",
+    "logs",
+    "top",
+    "events",
+    "explain",
+    "api-resources",
+    "version",
+    "status",
+    "history",
+    "can-i",
+    "cluster-info",
+    "config",
+    "wait",
+];
 const OF_CEPH: &[&str] = &[
     "-s",
     "status",
@@ -26,6 +40,13 @@ const OF_CEPH: &[&str] = &[
     "quorum_status",
     "ps",
     "metadata",
+    "blocked-by",
+    "dump_stuck",
+    "fsid",
+    "list-inconsistent-obj",
+    "ls-new",
+    "ok-to-stop",
+    "safe-to-destroy",
 ];
 /// Words that make a command of Ceph act, whatever else it says: `health mute`, `config set`.
 const ACTS_OF_CEPH: &[&str] = &["set", "mute", "unmute", "rm"];
@@ -42,10 +63,12 @@ const LOOKERS: &[&str] = &[
     "findmnt",
     "getent",
     "grep",
+    "iostat",
     "ip",
     "journalctl",
     "ls",
     "lsblk",
+    "nc",
     "nslookup",
     "ping",
     "ps",
@@ -67,7 +90,7 @@ pub fn has_cure(remedy: &Remedy) -> bool {
 }
 
 pub(super) fn looks(command: &str) -> bool {
-    command.starts_with('#') || (looks_first(command) && !acts_on_output(command))
+    command.starts_with('#') || (command.split(" && ").all(looks_first) && !acts_on_output(command))
 }
 
 /// `… | kubectl apply -f -`, `… | xargs kubectl delete`
@@ -82,7 +105,9 @@ fn acts_on_output(command: &str) -> bool {
 
 fn looks_first(command: &str) -> bool {
     // What is only asked for an argument does not count.
-    let words: Vec<&str> = command.split("$(").next().unwrap_or_default().split_whitespace().collect();
+    let words = command.split("$(").next().unwrap_or_default().split_whitespace();
+    // Nor does a remark behind it.
+    let words: Vec<&str> = words.take_while(|word| *word != "#").collect();
     if let Some(at) = words.iter().position(|word| ["ceph", "rbd", "rados", "radosgw-admin"].contains(word)) {
         return words[at..].iter().any(|word| OF_CEPH.contains(word))
             && !words[at..].iter().any(|word| ACTS_OF_CEPH.contains(word));
@@ -94,7 +119,7 @@ fn looks_first(command: &str) -> bool {
             .iter()
             .any(|word| ["show", "list", "get"].contains(word) || word.ends_with("/status") || word.ends_with("/show")),
         Some(program) if LOOKERS.contains(program) => {
-            !inner.iter().any(|word| ["set", "add", "del", "makestep"].contains(word))
+            !inner.iter().any(|word| ["set", "add", "del", "makestep", "--rotate"].contains(word))
         }
         Some(&"kubectl" | &"helm") => words.iter().any(|word| LOOKS.contains(word)),
         Some(_) => false,
@@ -125,6 +150,9 @@ mod tests {
             (&["# later: kubectl -n a delete pod b"], true),
             (&["kubectl scale deploy a --replicas=$(kubectl get nodes -o name | grep -c .)"], false),
             (&["chronyc makestep  # on a"], false),
+            (&["kubectl -n a exec b -- ceph osd safe-to-destroy 1", "kubectl wait --for=delete pod/a"], true),
+            (&["kubectl get cm a -o yaml > a.yaml && kubectl patch cm a -p '{}'"], false),
+            (&["systemctl restart a  # see the status of ceph"], false),
             (&[], true),
         ] {
             let remedy = commands.iter().fold(Remedy::guided(say!("x")), |remedy, run| remedy.command(*run));

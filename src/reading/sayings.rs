@@ -20,6 +20,8 @@ pub struct Saying {
     pub is_of_log: bool,
     /// Whether its program went on after it, and failed at something else.
     pub is_aside: bool,
+    /// Whether its program ended after it.
+    pub is_last: bool,
     /// What is mounted where its program misses a file.
     pub misses: Option<ObjectRef>,
     /// For how many minutes its program hangs, if these are its last words.
@@ -44,7 +46,15 @@ impl Saying {
     pub fn of(evidence: &Evidence) -> Self {
         let said_in = evidence.from.split([' ', '/']).map(str::to_owned).collect();
         let is_of_log = evidence.from.starts_with("log of ");
-        Self { evidence: evidence.clone(), said_in, is_of_log, is_aside: false, misses: None, silent_for: None }
+        Self {
+            evidence: evidence.clone(),
+            said_in,
+            is_of_log,
+            is_aside: false,
+            is_last: false,
+            misses: None,
+            silent_for: None,
+        }
     }
 }
 
@@ -127,7 +137,8 @@ fn of_pod(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Vec<Saying>, Gap> {
         let said = log.lines.iter().enumerate().map(|(at, line)| {
             let misses = mounted::behind(pod, &status.name, &line.text);
             let is_aside = failed.is_some_and(|failed| at < failed) && is_routine(&line.text);
-            Saying { misses, is_aside, ..Saying::of(&Evidence::log(ns, name, &status.name, line)) }
+            let is_last = at + 1 == log.lines.len();
+            Saying { misses, is_aside, is_last, ..Saying::of(&Evidence::log(ns, name, &status.name, line)) }
         });
         Ok(said.collect())
     });

@@ -32,11 +32,12 @@ pub(super) fn of(facts: &Facts<'_>, pod: &Pod, status: &ContainerStatus) -> Resu
 }
 
 /// The reason, where nobody knows what its last words mean.
-pub(super) fn told(container: &str, minutes: i64) -> (Text, Remedy) {
+pub(super) fn told(log: &str, container: &str, minutes: i64) -> (Text, Remedy) {
     let minutes = plural!(usize::try_from(minutes).unwrap_or_default(), "1 minute", "{} minutes");
     let why = say!("its container {} hangs: it has said nothing for {}", container, minutes);
-    let remedy = Remedy::advice(say!(
+    let remedy = Remedy::guided(say!(
         "Delete the pod once; if it stops at the same log line again, restart the node, which frees disks and volumes that hang. What it waits for does not answer: a disk, a mapped volume, Ceph or a service of the node"
     ));
-    (why, remedy)
+    let pod = log.strip_prefix("log of ").and_then(|path| path.rsplit_once('/')?.0.split_once('/'));
+    (why, pod.iter().fold(remedy, |remedy, (ns, pod)| remedy.command(format!("kubectl -n {ns} delete pod {pod}"))))
 }

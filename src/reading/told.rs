@@ -2,8 +2,9 @@
 
 use super::{Reading, Why, looks, only_looks, silence, surroundings};
 use crate::check::{Finding, Remedy, Severity};
-use crate::checks::ceph::ceph_command;
+use crate::checks::ceph::{ceph_command, patch_cluster};
 use crate::checks::known::cure_by;
+use crate::checks::opr::{OPERATOR, upgrade};
 use crate::checks::refusal::refusal;
 use crate::facts::{Cluster, Facts};
 use crate::knowledge::{Change, Meaning, Subject};
@@ -18,13 +19,14 @@ impl Reading {
         if matches!(self.why, Why::Refused(..)) && refusal(&self.evidence.excerpt).is_some_and(|it| it.is_of_lease()) {
             finding.severity = Severity::Critical;
         }
+        let from = self.evidence.from.clone();
         finding.evidence.retain(|evidence| *evidence != self.evidence);
         finding.evidence.insert(0, self.evidence);
         if let Some(beside) = self.beside {
             finding.evidence.retain(|evidence| *evidence != beside);
             finding.evidence.insert(0, beside);
         }
-        finding.has_reason = !matches!(self.why, Why::Unknown);
+        finding.has_reason |= !matches!(self.why, Why::Unknown);
         let mut words = surroundings(facts, finding);
         let (why, remedy) = match self.why {
             Why::Known(Meaning { message, words: said, .. }) => {
@@ -49,8 +51,8 @@ impl Reading {
             Why::OfRelease(fault) => (fault.means.text(&words), cure_by(&fault.cure, &fault.run, &words)),
             Why::Misdirected(binding) => (binding.told(), binding.remedy()),
             Why::Refused(words, remedy) => (words, remedy),
-            Why::Died(function, field) => died(facts, &function, field),
-            Why::Hangs(container, minutes) => silence::told(&container, minutes),
+            Why::Died(function, field) => died(facts, &from, &function, field),
+            Why::Hangs(container, minutes) => silence::told(&from, &container, minutes),
             Why::Unknown => return,
         };
         finding.summary = because(finding.summary.clone(), why);
@@ -80,7 +82,7 @@ impl Remedy {
 }
 
 /// A program that ends itself in its own code has a defect there, which a field may wake, or was given broken data.
-fn died(facts: &Facts<'_>, function: &str, path: Option<Vec<String>>) -> (Text, Remedy) {
+fn died(facts: &Facts<'_>, log: &str, function: &str, path: Option<Vec<String>>) -> (Text, Remedy) {
     match path.map(|path| (path.join("."), Change { subject: Subject::CephCluster, path, value: None })) {
         Some((field, change)) => (
             say!("it crashes in {}, where it reads {} of the CephCluster: a bug in this release", function, field),
@@ -90,12 +92,23 @@ fn died(facts: &Facts<'_>, function: &str, path: Option<Vec<String>>) -> (Text, 
             ))
             .changing(facts, vec![change]),
         ),
-        None => (
-            say!("it crashes in {}: usually a bug in this release", function),
-            Remedy::advice(say!(
+        None => {
+            let remedy = Remedy::advice(say!(
                 "Update to the newest patch release, which may fix the bug. If it crashes there, too, its data is damaged: search the product's issues for the function's name before you recreate anything"
-            )),
-        ),
+            ));
+            let update = facts.cluster().ok().and_then(|cluster| update(cluster, log));
+            let remedy = update.iter().fold(remedy, |remedy, update| remedy.later("with that release", update));
+            (say!("it crashes in {}: usually a bug in this release", function), remedy)
+        }
+    }
+}
+
+/// The command that gives another release to the program of a log, if that is Rook or Ceph.
+fn update(cluster: &Cluster, log: &str) -> Option<String> {
+    match log.rsplit('/').next()? {
+        OPERATOR => Some(upgrade(&cluster.operator_ns, "<release>")),
+        "mon" | "mgr" | "osd" | "mds" | "rgw" => Some(patch_cluster(cluster, r#""cephVersion":{"image":"<image>"}"#)),
+        _ => None,
     }
 }
 

@@ -216,7 +216,18 @@ fn found(severity: Severity, name: &str, node: &str) -> Result<Answered, Gap> {
 }
 
 const fn made_up(code: &'static str, area: Area, state: State, run: fn(&Facts<'_>) -> Result<Answered, Gap>) -> Check {
-    Check { code, name: code, area, docs: "", needs: &[], state, is_symptom: false, about_sight: false, run }
+    Check {
+        code,
+        name: code,
+        area,
+        docs: "",
+        needs: &[],
+        state,
+        is_symptom: false,
+        about_sight: false,
+        is_risk: false,
+        run,
+    }
 }
 
 static LOW: Check = made_up("NODE901", Area::Node, State::NodeUp, |_| found(Severity::Warning, "low", "w1"));

@@ -5,7 +5,7 @@ use rookdoctor::reading::has_cure;
 use crate::scenarios::DIAGNOSES;
 
 /// Of a hundred root causes.
-const AT_MOST: usize = 53;
+const AT_MOST: usize = 10;
 
 /// What no API shows is for a person to look at; everything else has a command that cures.
 #[test]

@@ -39,7 +39,7 @@ pub(super) fn explain(
 }
 
 fn of_several(cluster: &Cluster) -> Remedy {
-    Remedy::guided(say!(
+    Remedy::proved(say!(
         "all OSDs are up, so see which of them the groups wait for. If it is one, mark it down: it is up again in seconds and peers anew. If there are several, repair the network between them (ports 6800 to 7568, MTU). Never mark an OSD lost or set min_size 1 instead"
     ))
     .command(ceph_command(cluster, "osd blocked-by"))

@@ -4,6 +4,7 @@ use super::{ceph_command, old_pg_states, places, pool_names, pools_of, toned, tu
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::node::maintenance::in_maintenance;
+use crate::checks::opr::restart;
 use crate::checks::osd::crush_name;
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::objects::ceph::{PgMap, Status};
@@ -52,11 +53,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let remedy = if recovers {
         Remedy::advice(say!("wait for recovery, and take no more OSDs down until the placement groups are clean"))
     } else if status.osdmap.num_up_osds == status.osdmap.num_osds {
-        Remedy::advice(say!(
+        let remedy = Remedy::advice(say!(
             "all OSDs are up, so compare the rule and the size of these pools with the OSDs that are in: where a copy has no place, add OSDs there or take those in that are out. Take no OSD down until the placement groups are clean"
         ))
         .command(ceph_command(cluster, "osd df tree"))
-        .command(ceph_command(cluster, "osd crush rule dump"))
+        .command(ceph_command(cluster, "osd crush rule dump"));
+        match (status.osdmap.num_in_osds < status.osdmap.num_osds, cluster.external) {
+            (true, _) => remedy.later("for an OSD that is out and healthy", &ceph_command(cluster, "osd in <id>")),
+            (false, false) => remedy.later("when new disks are in", &restart(&cluster.operator_ns)),
+            (false, true) => remedy,
+        }
     } else {
         Remedy::advice(say!(
             "bring the OSDs back that are down, and take no more down until the placement groups are clean"

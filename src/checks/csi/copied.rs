@@ -1,10 +1,13 @@
 //! Claims that are to begin as a copy of another volume, which lies where no copy can be made from.
 
+use serde_json::json;
+
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::{Claim, PersistentVolume, StorageClass};
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::say;
+use crate::shell::quoted;
 
 /// The claim that a new one copies, directly or by a snapshot of it.
 fn source<'s>(facts: &Facts<'s>, claim: &Claim) -> Result<Option<&'s Claim>, Gap> {
@@ -65,7 +68,10 @@ pub(super) fn explain(
         "Ceph copies volumes within one filesystem only. Make the claim anew with the StorageClass of its source, {}; or make an empty volume and copy the files with a pod that mounts both (rsync)",
         other
     ))
-    .command(format!("kubectl -n {ns} get pvc {name} -o yaml > {name}.yaml"));
+    .later("if the claim is still Pending, and so has no data", &format!(
+        "kubectl -n {ns} patch pvc {name} --type merge -p {} --dry-run=client -o yaml | kubectl replace --force -f -",
+        quoted(&json!({"metadata": {"annotations": null}, "spec": {"storageClassName": other}}).to_string())
+    ));
     let told = Evidence::field(
         &object,
         "spec.dataSource",

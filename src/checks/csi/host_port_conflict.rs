@@ -75,8 +75,10 @@ fn remedy(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version: Option<Vers
             clash.port
         ));
         let node = clash.nodes().into_iter().next();
-        let on = node.map(|node| format!(" --field-selector spec.nodeName={node}")).unwrap_or_default();
-        return clash.edit_strangers(remedy).command(format!("kubectl get pods -A -o wide{on}"));
+        let on = node.as_ref().map(|node| format!(" --field-selector spec.nodeName={node}")).unwrap_or_default();
+        let stop = format!("systemctl disable --now <unit>  # on {}", node.as_deref().unwrap_or("that node"));
+        let remedy = clash.edit_strangers(remedy).later("if it is a service of the host that nobody needs", &stop);
+        return remedy.command(format!("kubectl get pods -A -o wide{on}"));
     }
     if clash.is_of_csi_operator() {
         return without_liveness(ns, version, clash);

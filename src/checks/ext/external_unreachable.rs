@@ -58,7 +58,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let remedy = Remedy::guided(say!(
         "check the provider first (`ceph -s` on a monitor's host); if it is healthy, allow traffic from operator and CSI pods to the monitors (3300, 6789) and OSDs (6800-7568)"
     ))
-    .command(format!("kubectl -n {ns} get configmap rook-ceph-mon-endpoints -o jsonpath='{{.data.data}}'"));
+    .command(format!("kubectl -n {ns} get configmap rook-ceph-mon-endpoints -o jsonpath='{{.data.data}}'"))
+    .later("if firewalld closes them", "firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload  # on each host of the provider")
+    .later("with the firewall of Proxmox VE", "pvesh create /cluster/firewall/rules --type in --action ACCEPT --macro Ceph --source <network of the nodes> --enable 1");
     let finding = Finding::critical(object.clone(), summary, remedy)
         .evidence([Evidence::unknown(&unknown)])
         .evidence(error.map(|error| Evidence::field(&object, "status.ceph.details.error", &error.message)));
@@ -80,8 +82,8 @@ fn at_unusual_ports(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap>
     );
     let remedy = Remedy::proved(say!(
         "let the monitors of the provider listen on the default ports 3300 and 6789, or forward 3300 to their msgr2 port on each of their hosts. Then run create-external-cluster-resources.py there again, and import what it prints"
-    ))
-    .command(format!("kubectl -n {ns} get configmap {ENDPOINTS} -o jsonpath='{{.data.data}}'"));
+    ));
+    let remedy = super::import_again(remedy, ns);
     let seen = Evidence::field(&ObjectRef::of::<ConfigMap>(&map.metadata), "data.data", data);
     Ok(Finding { summary, remedy, ..finding }.evidence([seen]))
 }

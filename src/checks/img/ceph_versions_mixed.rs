@@ -4,6 +4,7 @@ use super::{Other, is_rolling, others};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::is_muted;
+use crate::checks::opr::restart;
 use crate::facts::{Facts, Gap, Settled, both, kinds, known};
 use crate::lang::clauses;
 use crate::objects::ceph::{HealthCheck, Versions, version_number};
@@ -66,7 +67,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let remedy = Remedy::guided(say!(
         "remove what keeps these daemons back (a do-not-reconcile label, an image edited by hand, OSDs that are not ok to stop), one at a time with clean placement groups between them"
     ))
-    .command(format!("kubectl -n {ns} get deployments -l rook_cluster={ns} -L ceph-version,ceph.rook.io/do-not-reconcile"));
+    .command(format!("kubectl -n {ns} get deployments -l rook_cluster={ns} -L ceph-version,ceph.rook.io/do-not-reconcile"))
+    .later("when nothing keeps them back", &restart(&cluster.operator_ns));
     let places = behind.iter().map(|other| Place::daemon(other.kind, other.id));
     let finding = Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
         .also(behind.iter().map(|other| ObjectRef::new(kinds::DEPLOYMENT, ns, other.deployment)))

@@ -32,6 +32,7 @@ check! {
     "IMG006" "toolbox-stale" Img,
     needs: [Discovery, CephClusters, CsiDeployments, Objects],
     breaks: Advised,
+    is_risk: true,
 }
 
 /// The name of the toolbox's Deployment and of its container.

@@ -3,7 +3,8 @@ use std::collections::BTreeMap;
 use super::{EXTERNAL, Mon, daemon, list, majority, mons};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::ceph::{patch_cluster, restart_operator};
+use crate::checks::ceph::patch_cluster;
+use crate::checks::opr;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::say;
@@ -33,6 +34,7 @@ check! {
     "MON008" "mon-count-unsafe" Mon,
     needs: [Discovery, CephClusters, MonPods, Nodes],
     breaks: MonSpare,
+    is_risk: true,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -104,7 +106,7 @@ fn together(cluster: &Cluster, allow: bool, node: &str, ids: &[&str], total: usi
     let summary =
         say!("{} of {} monitors ({}) are on node {}: its loss costs the quorum", ids.len(), total, names, node);
     let forbid = allow.then(|| patch_cluster(cluster, r#""mon":{"allowMultiplePerNode":false}"#));
-    let remedy = spread(severity, forbid.into_iter().chain([restart_operator(cluster)]));
+    let remedy = spread(severity, forbid.into_iter().chain([opr::restart(&cluster.operator_ns)]));
     finding(cluster, node, summary, severity, remedy, ("spec.mon.allowMultiplePerNode", allow))
         .at(ids.iter().map(|id| daemon(id)).chain([Place::node(node)]))
 }

@@ -36,6 +36,7 @@ check! {
         Objects,
     ],
     breaks: MonSpare,
+    is_risk: true,
 }
 
 /// What the operator says of a failover that it cannot do.

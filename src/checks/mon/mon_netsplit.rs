@@ -2,6 +2,7 @@ use super::{EXTERNAL, Lost, Mon, Quorum, daemon, deployment, is_joining, list, m
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::{ceph_command, toned};
+use crate::checks::node::service_proxy_down::restart_proxy;
 use crate::facts::{Cluster, Each, Facts, Gap, MonPod, Settled, both};
 use crate::lang::clauses;
 use crate::objects::ceph::{HealthCheck, MonStatus};
@@ -68,17 +69,23 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             findings.extend(lonely.map(|(mon, status)| out_of_reach(cluster, mon, status)));
         }
     }
-    if !findings.is_empty() && facts.ceph_cluster().settled()?.is_ok_and(|it| it.spec.network.is_host()) {
-        findings.iter_mut().for_each(open_ports);
+    if !findings.is_empty()
+        && let Ok(object) = facts.ceph_cluster().settled()?
+    {
+        findings.iter_mut().for_each(|finding| open_the_way(finding, object.spec.network.is_host()));
     }
     Ok(Answered::judged(findings).blind(blind))
 }
 
-/// Only on the host network does a node's firewall see the ports of a monitor.
-fn open_ports(finding: &mut Finding) {
+/// On the host network a node's firewall sees the ports of a monitor; otherwise monitors meet at their Service addresses.
+fn open_the_way(finding: &mut Finding, is_on_host: bool) {
     const OPEN: &str = "firewall-cmd --permanent --add-service=ceph-mon && firewall-cmd --reload";
     finding.remedy = finding.at.iter().filter_map(Place::as_node).fold(finding.remedy.clone(), |remedy, node| {
-        remedy.later("if firewalld closes 3300 and 6789", &format!("{OPEN}  # on {node}"))
+        if is_on_host {
+            remedy.later("if firewalld closes 3300 and 6789", &format!("{OPEN}  # on {node}"))
+        } else {
+            remedy.later("if only the Service address does not answer from there", &restart_proxy(node))
+        }
     });
 }
 

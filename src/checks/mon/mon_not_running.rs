@@ -73,7 +73,8 @@ fn finding(facts: &Facts<'_>, ns: &str, failed: &Failed<'_>) -> Result<Finding, 
         node => say!("mon.{} does not run on {}: {}", mon.id, node, reason),
     };
     let remedy = Remedy::open(say!("repair what its pod's status and events name; leave its data alone. If its store is damaged and the others hold the quorum, leave that to Rook's failover"))
-        .command(format!("kubectl -n {ns} describe pod {}", mon.pod.name));
+        .command(format!("kubectl -n {ns} describe pod {}", mon.pod.name))
+        .later("if it cannot be repaired and the others hold the quorum, so that Rook replaces it in ten minutes", &format!("kubectl -n {ns} scale deployment rook-ceph-mon-{} --replicas=0", mon.id));
     let crashes = mon.pod.status.contains("CrashLoopBackOff") || mon.pod.status.contains("Error");
     let previous = format!("kubectl -n {ns} logs {} -c mon --previous --tail=50", mon.pod.name);
     let object = deployment(ns, mon.id);

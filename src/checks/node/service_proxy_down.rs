@@ -34,6 +34,11 @@ check! {
 
 const PATIENCE: SignedDuration = SignedDuration::from_mins(2);
 
+/// The command that has kube-proxy of a node write its rules anew.
+pub(crate) fn restart_proxy(node: &str) -> String {
+    format!("kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName={node}")
+}
+
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (nodes, proxies) = both(facts.nodes(), facts.pods_where("kube-system", SERVICE_PROXIES))?;
     let is_ready = |name: &str| nodes.iter().any(|node| node.name == name && node.is_ready());

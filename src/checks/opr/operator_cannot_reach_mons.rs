@@ -4,6 +4,7 @@ use super::{OPERATOR, operator_log, operator_object, operator_pod};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::mon::{EXTERNAL, list, mons};
+use crate::checks::node::service_proxy_down::restart_proxy;
 use crate::facts::{Facts, Gap, Log, LogLine, Settled, both};
 use crate::objects::rook::CephCluster;
 use crate::say;
@@ -99,7 +100,11 @@ fn finding(facts: &Facts<'_>, running: &[&str]) -> Result<Finding, Gap> {
         .command(format!("kubectl -n {} logs deploy/{OPERATOR} --tail=20", object.namespace));
     // Where the pod runs is only for the link to a node's fault.
     let node = operator_pod(facts).settled()?.unwrap_or(None).map(|pod| pod.node.as_str());
-    Ok(Finding::critical(object, summary, remedy).at(node.filter(|node| !node.is_empty()).map(Place::node)))
+    let node = node.filter(|node| !node.is_empty());
+    let remedy = node.iter().fold(remedy, |remedy, node| {
+        remedy.later("if the pod of a monitor answers and its Service does not", &restart_proxy(node))
+    });
+    Ok(Finding::critical(object, summary, remedy).at(node.map(Place::node)))
 }
 
 fn refused(object: ObjectRef, cluster: &CephCluster) -> Finding {

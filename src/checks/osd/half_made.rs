@@ -4,9 +4,11 @@ use std::collections::BTreeSet;
 
 use super::prepare_log::{Verdict, parse};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::node::quantity::text;
+use crate::checks::ceph::patch_cluster;
+use crate::checks::node::quantity::{MIB, bytes, text};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, kinds};
+use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::state::State;
 
@@ -58,6 +60,27 @@ pub(super) fn half_made(facts: &Facts<'_>, pods: &[PodRow], osds: &BTreeSet<i64>
         }
     }
     Ok(findings)
+}
+
+/// Where the pods that were killed are gone, a small limit is all that tells of it.
+pub(super) fn by_limit(cluster: &Cluster, object: &CephCluster, finding: Finding) -> Finding {
+    /// What Rook's charts name as the least for a job that prepares a large disk.
+    const ENOUGH: f64 = 1200.0 * MIB;
+    let limit = object.spec.resources.get("prepareosd").and_then(|it| it.pointer("/limits/memory")).map(text);
+    let Some(limit) = limit.filter(|limit| bytes(limit).is_some_and(|limit| limit < ENOUGH)) else { return finding };
+    let summary = say!(
+        "{}; inferred from its limit of {}: the prepare job was killed for memory",
+        finding.summary,
+        limit.clone()
+    );
+    let mut remedy = finding.remedy.clone();
+    remedy.summary = say!(
+        "remove the memory limit of the job (spec.resources.prepareosd of the CephCluster). Then {}",
+        remedy.summary
+    );
+    remedy.commands.insert(0, patch_cluster(cluster, r#""resources":{"prepareosd":{"limits":{"memory":null}}}"#));
+    let set = Evidence::field(&ObjectRef::cluster(cluster), "spec.resources.prepareosd.limits.memory", limit);
+    Finding { summary, remedy, ..finding }.evidence([set])
 }
 
 /// Whether the next run found the disk used, by something that is no OSD.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::lost::{Lost, Sight};
-use super::names;
+use super::{meanwhile, names};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::ceph::ceph_command;
 use crate::facts::Cluster;
@@ -66,7 +66,7 @@ pub(super) fn remedy(cluster: &Cluster, osds: &[&Lost<'_>]) -> Remedy {
             Remedy::guided(say!("start the OSD again where it runs, outside of this cluster")).command(tree)
         }
         None => Remedy::guided(say!("bring the OSD's Deployment back to one replica"))
-            .command(format!("kubectl -n {ns} get deployment rook-ceph-osd-{id}"))
+            .later("if no maintenance is going on", &format!("kubectl -n {ns} scale deployment rook-ceph-osd-{id} --replicas=1"))
             .command(tree),
         Some(_) if first.is_some_and(|osd| osd.is_unheard()) => Remedy::guided(say!(
             "check the storage network: the OSD runs, but its peers get no answer from it. Then restart the OSD"
@@ -76,8 +76,12 @@ pub(super) fn remedy(cluster: &Cluster, osds: &[&Lost<'_>]) -> Remedy {
             "kubectl -n {ns} logs deploy/rook-ceph-osd-{id} -c osd | grep -e heartbeat_check -e 'wrongly marked me down'"
         ))
         .command(tree),
-        Some(pod) => Remedy::guided(say!("bring the pod back: its events and the log of its OSD say what is missing"))
-            .command(format!("kubectl -n {ns} describe pod {}", pod.name))
-            .command(format!("kubectl -n {ns} logs {} -c osd --tail=50", pod.name)),
+        Some(pod) => {
+            let remedy = Remedy::guided(say!("bring the pod back: its events and the log of its OSD say what is missing"))
+                .command(format!("kubectl -n {ns} describe pod {}", pod.name))
+                .command(format!("kubectl -n {ns} logs {} -c osd --tail=50", pod.name));
+            // Where several are down, each may hold the last copy of something.
+            if osds.len() == 1 { meanwhile(remedy, cluster, id) } else { remedy }
+        }
     }
 }

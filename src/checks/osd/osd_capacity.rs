@@ -6,7 +6,8 @@ use super::{coarse_pool, osd_not_enlarged, wrong_weight};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::pool_full::is_of_quota;
-use crate::checks::ceph::{ceph_command, osds_of, restart_operator, toned, tuned};
+use crate::checks::ceph::{ceph_command, osds_of, toned, tuned};
+use crate::checks::opr;
 use crate::checks::opr::older;
 use crate::facts::{Cluster, Facts, Gap, Settled};
 use crate::lang::clauses;
@@ -138,8 +139,11 @@ fn finding(cluster: &Cluster, health: &Health, raised: &[Level<'_>], usage: Opti
         (_, true) => Remedy::guided(remedy).later("if the balancer is off", &ceph_command(cluster, "balancer on")),
         _ => Remedy::guided(remedy),
     };
-    let remedy =
-        if cluster.external { remedy } else { remedy.later("when new disks are in", &restart_operator(cluster)) };
+    let remedy = if cluster.external {
+        remedy
+    } else {
+        remedy.later("when new disks are in", &opr::restart(&cluster.operator_ns))
+    };
     let remedy = remedy
         .command(ceph_command(cluster, "osd df tree"))
         .command(ceph_command(cluster, "df"))

@@ -4,12 +4,13 @@ use jiff::SignedDuration;
 
 use super::crash_reasons::reason;
 use super::memory_target::{Starved, starved};
-use super::{changed_chunks, deployment, drains_held, lost_encryption, memory_target, names};
+use super::{changed_chunks, deployment, drains_held, lost_encryption, meanwhile, memory_target, names};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Text};
-use crate::checks::ceph::{ceph_command, patch_cluster, restart_operator};
+use crate::checks::ceph::{ceph_command, patch_cluster};
 use crate::checks::known::cure_of;
 use crate::checks::node::{daemon_of, probes};
+use crate::checks::opr;
 use crate::checks::opr::older;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled};
@@ -199,7 +200,7 @@ fn half_replaced(cluster: &Cluster, id: i64, finding: Finding) -> Finding {
     ))
     .later("once all PGs are active+clean", &ceph_command(cluster, &format!("osd purge {id} --yes-i-really-mean-it")))
     .later("when it is purged", &format!("kubectl -n {ns} delete deployment rook-ceph-osd-{id}"))
-    .later("when the disk is empty", &restart_operator(cluster));
+    .later("when the disk is empty", &opr::restart(&cluster.operator_ns));
     let seen = Evidence::ceph("osd tree", format!("osd.{id} destroyed"));
     Finding { summary, remedy, ..finding }.evidence([seen])
 }
@@ -235,7 +236,13 @@ fn finding(cluster: &Cluster, crashes: &[Crash<'_>]) -> Option<Finding> {
     };
     let remedy = match first.reason {
         Some(reason) => Remedy { is_proved: reason.alone, ..cure(cluster, reason, crashes) },
-        None => Remedy::guided(say!("read the last lines of the log, which name the step that fails")),
+        None => meanwhile(
+            Remedy::guided(say!(
+                "repair the step that fails, which the last lines of its log name; leave its disk as it is"
+            )),
+            cluster,
+            id,
+        ),
     };
     let (summary, remedy) = match first.probe {
         Some(probe) => ended_by_probe(cluster, who, probe),

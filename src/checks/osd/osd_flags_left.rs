@@ -35,6 +35,7 @@ check! {
     "OSD011" "osd-flags-left" Osd,
     needs: [CephStatus, OsdDump, OsdTree, Nodes, Objects],
     breaks: OsdMap,
+    is_risk: true,
 }
 
 /// Flags that people set, by what they do. Others, such as `sortbitwise`, belong to a healthy cluster.

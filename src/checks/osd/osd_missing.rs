@@ -5,8 +5,9 @@ use super::prepare_log::{Verdict, parse};
 use super::{OsdPods, by_osd, deployment, names, osd_of_deployment};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::ceph::{ceph_command, is_new, restart_operator};
+use crate::checks::ceph::{ceph_command, is_new};
 use crate::checks::img::is_rolling;
+use crate::checks::opr;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::lang::listed;
 use crate::objects::ceph::TreeNode;
@@ -125,7 +126,7 @@ fn too_few(
     });
     let remedy = Remedy::open(say!("see why the prepare jobs left the devices out"))
         .command(format!("kubectl -n {} logs -l app=rook-ceph-osd-prepare -c provision --tail=-1", cluster.ns))
-        .later("when the devices can be used, so that they are looked at again", &restart_operator(cluster));
+        .later("when the devices can be used, so that they are looked at again", &opr::restart(&cluster.operator_ns));
     let summary = if short.is_empty() {
         say!("{} of {} expected OSDs are there", present, expected)
     } else {
@@ -156,7 +157,7 @@ fn without_deployment(cluster: &Cluster, gone: &[&TreeNode], unlisted: Vec<Place
         Remedy::proved(say!(
             "restart the operator, which makes the Deployment again from the disk; purge an OSD only if its data is safe"
         ))
-        .command(restart_operator(cluster))
+        .command(opr::restart(&cluster.operator_ns))
         .command(ceph_command(cluster, &format!("osd safe-to-destroy {}", first.id)))
     } else {
         Remedy::advice(say!(

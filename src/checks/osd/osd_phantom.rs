@@ -1,11 +1,12 @@
 use std::collections::BTreeSet;
 
-use super::half_made::half_made;
+use super::half_made::{self, half_made};
 use super::{by_osd, deployment, names, osd_of_deployment, own_fsid};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::{ceph_command, is_new, osds_of, toned};
 use crate::checks::img::is_rolling;
+use crate::checks::opr::restart;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::objects::ceph::{HealthCheck, TreeNode};
@@ -94,7 +95,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let nodes = failing.iter().filter(|pod| !pod.node.is_empty()).map(|pod| Place::node(&pod.node));
     let findings = [
         told(cluster, kind, &left).map(|it| it.at(nodes)),
-        told(cluster, Kind::Unstarted, &unstarted),
+        told(cluster, Kind::Unstarted, &unstarted).map(|it| half_made::by_limit(cluster, object, it)),
         told(cluster, Kind::Destroyed, &destroyed),
         told(cluster, Kind::Stopped, &stopped),
         orphans.map(|check| in_crush_alone(cluster, check, &orphaned)),
@@ -176,7 +177,12 @@ fn told(cluster: &Cluster, kind: Kind, osds: &[&TreeNode]) -> Option<Finding> {
             say!("scale its Deployment up again, unless it was taken out on purpose and will be purged"),
         ),
     };
-    let remedy = Remedy::proved(remedy)
+    let remedy = match kind {
+        Kind::Left => Remedy::proved(remedy).later("if its disk is still needed", &restart(&cluster.operator_ns)),
+        Kind::Unstarted => Remedy::proved(remedy).later("when that disk is empty", &restart(&cluster.operator_ns)),
+        _ => Remedy::proved(remedy),
+    };
+    let remedy = remedy
         .command(ceph_command(cluster, "osd tree down"))
         .command(ceph_command(cluster, &format!("osd safe-to-destroy {}", first.id)));
     let lines = osds.iter().map(|osd| {

@@ -36,6 +36,7 @@ check! {
     "OSD014" "osd-restarted-needlessly" Osd,
     needs: [OsdPods, Objects],
     breaks: Advised,
+    is_risk: true,
 }
 
 /// A restart is news for so long.

@@ -1,6 +1,7 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::ceph::{is_new, restart_operator};
+use crate::checks::ceph::is_new;
+use crate::checks::opr;
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::kube::condition;
 use crate::objects::rook::CephCluster;
@@ -62,7 +63,7 @@ fn nothing_made(cluster: &Cluster, object: ObjectRef, new: bool, jobs: usize) ->
         "see what the jobs say of each disk; give them empty disks that spec.storage selects, then restart the operator"
     ))
     .command(format!("kubectl -n {ns} logs -l app=rook-ceph-osd-prepare -c provision --tail=-1"))
-    .later("when the nodes have such disks", &restart_operator(cluster));
+    .later("when the nodes have such disks", &opr::restart(&cluster.operator_ns));
     let severity = if new { Severity::Info } else { Severity::Critical };
     let ended = Evidence {
         from: "Jobs rook-ceph-osd-prepare".to_owned(),

@@ -30,6 +30,7 @@ check! {
     "OVN010" "not-hardened" Ovn,
     needs: [Discovery, DaemonSets, Objects],
     breaks: Advised,
+    is_risk: true,
 }
 
 /// What Kubernetes gives a pod that does not say.
