@@ -28,30 +28,38 @@ impl Aim {
         Self(flags.into_iter().map(|(flag, value)| format!(" {flag} {}", quoted(&value))).collect())
     }
 
-    /// The text with these flags after every `kubectl` that a shell would run.
+    /// The text with these flags after every `kubectl` and `helm` that a shell would run. A flag that Helm lacks makes it
+    /// refuse, which is better than that it changes another cluster.
     pub fn aimed(&self, text: &str) -> String {
         if self.0.is_empty() {
             return text.to_owned();
         }
-        let mut told = String::with_capacity(text.len() + 2 * self.0.len());
-        let mut rest = text;
-        while let Some(at) = rest.find("kubectl ") {
-            let begins = rest[..at].chars().next_back().or_else(|| told.chars().next_back());
-            let end = at + "kubectl".len();
-            told.push_str(&rest[..end]);
-            rest = &rest[end..];
-            if begins.is_some_and(|before| before.is_alphanumeric() || "-_./".contains(before)) {
-                continue;
-            }
-            // kubectl finds a plugin only by the word that follows it at once.
-            if let Some(after) = rest.strip_prefix(" rookdoctor") {
-                told.push_str(" rookdoctor");
-                rest = after;
-            }
-            told.push_str(&self.0);
-        }
-        told + rest
+        let told = with_flags(text, "kubectl", &self.0);
+        with_flags(&told, "helm", &self.0.replace(" --context ", " --kube-context "))
     }
+}
+
+/// Plugins that take kubectl's flags. kubectl finds one only by the word that follows it at once.
+const PLUGINS: &[&str] = &[" rookdoctor", " rook-ceph"];
+
+fn with_flags(text: &str, program: &str, flags: &str) -> String {
+    let mut told = String::with_capacity(text.len() + 2 * flags.len());
+    let mut rest = text;
+    while let Some(at) = rest.find(&format!("{program} ")) {
+        let (before, after) = rest.split_at(at + program.len());
+        let begins = rest[..at].chars().next_back().or_else(|| told.chars().next_back());
+        told.push_str(before);
+        rest = after;
+        if begins.is_some_and(|before| before.is_alphanumeric() || "-_./=".contains(before)) {
+            continue;
+        }
+        if let Some(plugin) = PLUGINS.iter().find(|plugin| rest.starts_with(**plugin)) {
+            told.push_str(plugin);
+            rest = &rest[plugin.len()..];
+        }
+        told.push_str(flags);
+    }
+    told + rest
 }
 
 #[cfg(test)]
@@ -77,6 +85,9 @@ mod tests {
             ("echo '{}' | kubectl create -f -", format!("echo '{{}}' | kubectl {flags} create -f -")),
             ("# later:\nkubectl get nodes", format!("# later:\nkubectl {flags} get nodes")),
             ("kubectl rookdoctor fix OVN007", format!("kubectl rookdoctor {flags} fix OVN007")),
+            ("kubectl rook-ceph -n a restore-deleted", format!("kubectl rook-ceph {flags} -n a restore-deleted")),
+            ("helm upgrade a", "helm --kubeconfig '/home/me/my config' --kube-context prod upgrade a".into()),
+            ("echo owner=helm name=a", "echo owner=helm name=a".into()),
             ("/usr/bin/old-kubectl get pods", "/usr/bin/old-kubectl get pods".into()),
             (r#"{"kubectl.kubernetes.io/restartedAt":""}"#, r#"{"kubectl.kubernetes.io/restartedAt":""}"#.into()),
         ] {
