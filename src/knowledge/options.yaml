@@ -315,3 +315,8 @@ options:
   value: '> 5000'
   default: '250'
   means: each PG keeps a log at least that long in memory
+- option: mon_data_avail_warn
+  explains: [MON_DISK_LOW]
+  value: '!= 30'
+  default: '30'
+  means: Ceph warns as soon as less than so many percent are free; the value is no size

@@ -2,7 +2,7 @@ use super::ends::failed_with;
 use super::{EXTERNAL, Mon, daemon, deployment, mons};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::ceph::{ceph_command, toned};
+use crate::checks::ceph::{ceph_command, toned, tuned};
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::objects::ceph::HealthCheck;
 use crate::say;
@@ -28,12 +28,13 @@ check! {
     /// # References
     /// Ceph: "Health checks", MON_DISK_LOW, MON_DISK_CRIT, MON_DISK_BIG; options mon_data_avail_crit, mon_data_size_warn.
     "MON009" "mon-disk-low" Mon,
-    needs: [CephHealth, MonPods, Objects, Logs],
+    needs: [Discovery, CephClusters, CephHealth, MonPods, Objects, Logs],
     breaks: MonStore,
 }
 
 const CODES: &[(&str, Severity)] =
-    &[("MON_DISK_CRIT", Severity::Critical), ("MON_DISK_LOW", Severity::Warning), (BIG, Severity::Warning)];
+    &[("MON_DISK_CRIT", Severity::Critical), (LOW, Severity::Warning), (BIG, Severity::Warning)];
+const LOW: &str = "MON_DISK_LOW";
 const BIG: &str = "MON_DISK_BIG";
 
 /// The last words of a monitor whose disk is full.
@@ -57,7 +58,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Ok(health) => {
             let raised =
                 CODES.iter().filter_map(|(code, severity)| Some((*code, *severity, health.checks.get(*code)?)));
-            findings.extend(raised.flat_map(|(code, severity, check)| reported(cluster, &mons, code, severity, check)));
+            for finding in raised.flat_map(|(code, severity, check)| reported(cluster, &mons, code, severity, check)) {
+                findings.push(by_threshold(facts, finding)?);
+            }
         }
         Err(unknown) => blind.push(unknown),
     }
@@ -89,6 +92,19 @@ fn reported(cluster: &Cluster, mons: &[Mon<'_>], code: &str, severity: Severity,
         about(cluster, id, mon, severity, summary).detail(code).evidence([quoted])
     };
     named.into_iter().map(finding).collect()
+}
+
+/// Where more is free than Ceph wants by default, it is the threshold that somebody has changed.
+fn by_threshold(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap> {
+    const DEFAULT: u32 = 30;
+    let free =
+        |evidence: &Evidence| evidence.excerpt.split_once(" has ")?.1.strip_suffix("% avail")?.parse::<u32>().ok();
+    match finding.evidence.iter().find_map(free) {
+        Some(free) if free > DEFAULT && finding.detail.as_deref() == Some(LOW) => {
+            tuned::blamed(facts, LOW, say!("Ceph warns of the disk of a monitor that has room"), None, finding)
+        }
+        _ => Ok(finding),
+    }
 }
 
 /// The monitor in `mon.b has 21% avail`.
