@@ -7014,6 +7014,18 @@ messages:
   run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool ls detail']
   seen: '[WRN] CACHE_POOL_NO_HIT_SET: 1 cache pools are missing hit_sets'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+- says: '] BLUEFS_{what}:'
+  weak: true
+  means: 'an OSD''s own metadata has too little space'
+  cure: Give the OSD a larger metadata device, or recreate it while all PGs are active+clean.
+  seen: '[WRN] BLUEFS_LOW_SPACE: 1 OSD(s) have low BlueFS space'
+  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+- says: '] BLUESTORE_{what}:'
+  weak: true
+  means: an OSD has an old format or an inconsistency
+  cure: Repair the OSDs that the detail names with ceph-bluestore-tool, one by one, while all PGs are active+clean.
+  seen: '[WRN] BLUESTORE_LEGACY_STATFS: 3 OSD(s) reporting legacy (not per-pool) BlueStore stats'
+  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 failures:
 - step: osd-start
   says: ['OOMKilled']

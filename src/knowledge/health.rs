@@ -63,6 +63,7 @@ mod tests {
             assert_eq!(seen(code), Some(code));
         }
         assert_eq!(seen("MDS_HEALTH_READ_ONLY"), Some("MDS_READ_ONLY"));
+        assert_eq!(seen("BLUEFS_AVAILABLE_SPACE"), Some("BLUEFS_LOW_SPACE"));
         assert_eq!(seen("CEPHADM_STRAY_HOST"), Some("CEPHADM_PAUSED"));
         assert_eq!([seen("SOMETHING_NEW"), seen("OSD_SOMETHING"), seen("OSD")], [None; 3]);
     }
