@@ -73,7 +73,7 @@ pub struct MonMapSummary {
 pub struct OsdMapSummary {
     pub num_osds: u32,
     pub num_up_osds: u32,
-    pub num_in_osds: u32,
+    pub num_in_osds: Option<u32>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]

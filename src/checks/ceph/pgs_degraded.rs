@@ -58,7 +58,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         ))
         .command(ceph_command(cluster, "osd df tree"))
         .command(ceph_command(cluster, "osd crush rule dump"));
-        match (status.osdmap.num_in_osds < status.osdmap.num_osds, cluster.external) {
+        match (status.osdmap.num_in_osds.is_some_and(|count| count < status.osdmap.num_osds), cluster.external) {
             (true, _) => remedy.later("for an OSD that is out and healthy", &ceph_command(cluster, "osd in <id>")),
             (false, false) => remedy.later("when new disks are in", &restart(&cluster.operator_ns)),
             (false, true) => remedy,

@@ -12,6 +12,8 @@ check! {
     /// The disk under a monitor's store: Ceph's `MON_DISK_LOW` (at most 30 % free), `MON_DISK_CRIT` (at most 5 %) and
     /// `MON_DISK_BIG` (a store of more than 15 GiB), by monitor; and monitors that ended since there was no space left.
     ///
+    /// Where Ceph warns although more than 30 % are free, it looks for who has changed `mon_data_avail_warn`.
+    ///
     /// # Why it matters
     /// A monitor shuts itself down at 5 %, and does not start again below it. Monitors on one kind of disk fill at the
     /// same time: with the second of three the quorum is gone. The store grows while placement groups are not clean,

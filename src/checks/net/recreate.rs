@@ -19,7 +19,7 @@ pub(super) fn readdressed<'r>(
     rows: impl Iterator<Item = &'r PodRow>,
 ) -> Remedy {
     let remedy =
-        remedy.later("for each file of another tool", &format!("mv /etc/cni/net.d/<file> /root/  # on {node}"));
+        remedy.later("for each file of another tool", &format!("mv /etc/cni/net.d/<file> /var/tmp/  # on {node}"));
     let remedy = restart.into_iter().fold(remedy, |remedy, restart| remedy.later("then", restart));
     let remedy = rows
         .take(4)

@@ -23,6 +23,8 @@ check! {
     /// Where Ceph knows none of the OSDs that are deployed, nothing is left over: the monitors have most likely lost their
     /// store, and the disks hold the only copy of the data.
     ///
+    /// Where an OSD never ran and the prepare jobs have a small memory limit, it infers that the job was killed.
+    ///
     /// # Why it matters
     /// What is left of an OSD that was removed by halves takes part in the arithmetic: its weight counts for its host,
     /// its key is valid, its number is not free, and data moves when somebody cleans up at a bad moment. A Deployment
