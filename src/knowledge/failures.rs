@@ -34,6 +34,34 @@ pub enum Step {
     Sandbox,
     /// The operator upgrades Ceph: its error.
     Upgrade,
+    /// A pod is given an address: the IPAM plugin.
+    AddressAssignment,
+    /// A prepare job chooses devices: its log.
+    DeviceChoice,
+    /// An application uses the files of its volume: its log.
+    FileAccess,
+    /// A gateway starts: its log.
+    GatewayStart,
+    /// The key of an encrypted disk or volume is fetched: who asks the key service.
+    KeyFetch,
+    /// A peer is mirrored to: the status of the pool.
+    Mirroring,
+    /// A monitor starts: the log of the container that ended.
+    MonStart,
+    /// A monitor is given a node: the scheduler.
+    MonPlacement,
+    /// A volume is mounted: the events of the pod.
+    Mount,
+    /// Multus starts: its log.
+    MultusStart,
+    /// A disk is made into an OSD: the log of the prepare job.
+    OsdPrepare,
+    /// The databases of OVN run: the log of ovn-central.
+    OvnDatabase,
+    /// A container of a CSI driver starts: its last words.
+    SidecarStart,
+    /// A CSI driver is called for a volume: the events of claims and pods.
+    VolumeCall,
 }
 
 /// One reason for which a step fails.
