@@ -6,6 +6,7 @@
 mod condition;
 mod failures;
 mod health;
+mod look;
 mod options;
 mod pattern;
 mod refusals;
@@ -23,8 +24,9 @@ use serde::Deserialize;
 pub use condition::{Change, Condition, Subject, filled};
 pub use failures::{Failure, Step};
 pub use health::{health_code, health_message};
+pub use look::Look;
 pub use options::{Choice, Mclock, choices};
-pub use pattern::{Pattern, Sentence, Words};
+pub use pattern::{Pattern, Sentence, Words, commands};
 pub use refusals::first_complaints;
 pub use releases::{Product, Releases, Versions, version};
 use written::Written;
@@ -80,6 +82,9 @@ pub struct Message {
     pub cure: Sentence,
     #[serde(default)]
     pub run: Vec<Sentence>,
+    /// What is read and quoted beside it.
+    #[serde(default)]
+    pub look: Vec<Look>,
     /// What must hold to be cured, where that is one reversible change and the whole cure.
     #[serde(default)]
     pub fix: Vec<Condition>,
@@ -290,6 +295,14 @@ impl Knowledge {
         of_messages.chain(of_failures).chain(of_objects).chain(of_faults).chain(of_settings).chain(of_choices)
     }
 
+    /// The commands of every fact.
+    pub fn runs(&self) -> impl Iterator<Item = &[Sentence]> {
+        let of_messages = self.messages.iter().filter_map(Written::message).map(|it| &it.run[..]);
+        let of_failures = self.failures.iter().map(|it| &it.run[..]);
+        let of_objects = self.objects.iter().map(|it| &it.run[..]);
+        of_messages.chain(of_failures).chain(of_objects).chain(self.faults.iter().map(|it| &it.run[..]))
+    }
+
     /// Whether a line looks like a fault and is none.
     pub fn is_normal(&self, line: &str) -> bool {
         self.routine_in(line).any(|pattern| pattern.find(line).is_some())
@@ -318,8 +331,29 @@ mod tests {
     use crate::facts::kinds;
 
     /// Places that are filled from what surrounds a finding, not from the message.
-    const SURROUNDINGS: &[&str] =
-        &["ns", "operator_ns", "cluster", "rook", "node", "mon", "osd", "object", "object_ns", "object_kind"];
+    const SURROUNDINGS: &[&str] = &[
+        "ns",
+        "operator_ns",
+        "cluster",
+        "rook",
+        "node",
+        "mon",
+        "osd",
+        "object",
+        "object_ns",
+        "object_kind",
+        "workload",
+        "claim",
+        "claim_ns",
+        "pv",
+        "storageclass",
+        "pool",
+        "filesystem",
+        "store",
+        "nad",
+        "nad_ns",
+        "subnet",
+    ];
 
     #[test]
     fn every_file_can_be_read() {
@@ -394,7 +428,9 @@ mod tests {
     #[test]
     fn every_condition_looks_at_a_kind_that_is_read() {
         let conditions = messages().flat_map(|message| message.conditions.iter().chain(&message.fix));
-        let conditions = conditions.chain(all().faults().iter().flat_map(|fault| &fault.conditions));
+        let looks = messages().flat_map(|message| &message.look);
+        let fields = looks.filter_map(|look| if let Look::Field(field) = look { Some(field) } else { None });
+        let conditions = conditions.chain(fields).chain(all().faults().iter().flat_map(|fault| &fault.conditions));
         let wrong: Vec<&String> = conditions
             .filter_map(|condition| match &condition.subject {
                 Subject::Named { kind, .. } => Some(kind),

@@ -7,8 +7,10 @@ mod deaths;
 mod decided;
 mod faults;
 mod host_path;
+mod looked;
 mod looks;
 mod mounted;
+mod names;
 mod nearer;
 mod of_release;
 pub mod pasted;
@@ -20,7 +22,7 @@ mod walled;
 use std::collections::BTreeSet;
 
 use crate::check::{Area, Check, Evidence, Finding, FixKind, ObjectRef, Remedy, Severity, named};
-use crate::checks::known::{named_by, running};
+use crate::checks::known::running;
 use crate::checks::opr::OPERATOR;
 use crate::checks::refusal::{Refusal, misbound, refusal};
 use crate::facts::{Fact, Facts, Gap};
@@ -30,7 +32,7 @@ use crate::state::State;
 use faults::{behind_trace, is_fault, is_routine};
 use sayings::Saying;
 
-pub use looks::{has_cure, only_looks};
+pub use looks::{has_cure, only_looks, shows_what_is_read};
 
 /// At most this many findings are read on from: the first, as checks order them from the ground up.
 const AT_MOST: usize = 12;
@@ -42,7 +44,9 @@ type Found = (&'static Check, Finding);
 pub fn wants(facts: &Facts<'_>, findings: &[Found], ends: &mut [Option<Depth>]) -> BTreeSet<Fact> {
     let mut wants = BTreeSet::new();
     for (at, depth) in open(findings).into_iter().filter(|(at, depth)| ends[*at] != Some(*depth)).collect::<Vec<_>>() {
-        match read(facts, &findings[at], depth) {
+        let (_, finding) = &findings[at];
+        let reading = read(facts, &findings[at], depth);
+        match reading.and_then(|reading| reading.map(|reading| reading.looked(facts, finding)).transpose()) {
             Err(Gap::Wanted(wanted)) => wants.extend(wanted),
             _ => ends[at] = Some(depth),
         }
@@ -201,6 +205,25 @@ enum Why {
 }
 
 impl Reading {
+    /// What its sentences may name.
+    fn words(&self, facts: &Facts<'_>, finding: &Finding) -> Words {
+        let mut words = names::meant(facts, finding, &self.evidence);
+        if let Why::Known(meaning) = &self.why {
+            words.extend(meaning.words.clone());
+        }
+        words
+    }
+
+    /// What its cure is about, as it is now.
+    fn looked(&self, facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Evidence>, Gap> {
+        match &self.why {
+            Why::Known(Meaning { message, .. }) if !message.look.is_empty() => {
+                looked::at(facts, finding, &self.evidence, message, &self.words(facts, finding))
+            }
+            _ => Ok(Vec::new()),
+        }
+    }
+
     /// General words are worth less than particular ones, and unknown ones least.
     fn weight(&self) -> (bool, bool, bool) {
         match &self.why {
@@ -390,16 +413,4 @@ fn refused(facts: &Facts<'_>, refusal: &Refusal<'_>, known: Option<&Meaning>) ->
         return Ok(None);
     }
     Ok(Some(Why::Refused(refusal.words(), refusal.remedy(facts)?)))
-}
-
-/// What the sentences of knowledge may name beside the words of a message.
-fn surroundings(facts: &Facts<'_>, finding: &Finding) -> Words {
-    let mut words = finding.objects.first().map(|object| named_by(facts, object)).unwrap_or_default();
-    if let Some(node) = finding.at.iter().find_map(|place| place.as_node()) {
-        words.insert("node".to_owned(), node.to_owned());
-    }
-    for kind in ["mon", "osd"] {
-        words.extend(finding.at.iter().find_map(|place| place.as_daemon(kind)).map(|id| (kind.into(), id.into())));
-    }
-    words
 }

@@ -1,5 +1,6 @@
 //! What knowledge says of a missing object and of a field, in the releases that run.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use serde_json::Value;
@@ -7,7 +8,9 @@ use serde_json::Value;
 use super::opr::operator;
 use crate::check::{Evidence, FixKind, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Settled, kinds};
-use crate::knowledge::{self, Condition, Failure, Fault, Product, Sentence, Subject, Versions, Words, filled, version};
+use crate::knowledge::{
+    self, Condition, Failure, Fault, Product, Sentence, Subject, Versions, Words, commands, filled, version,
+};
 use crate::lang::Text;
 use crate::objects::kube::Pod;
 
@@ -50,54 +53,69 @@ pub(crate) fn rook_tag<'s>(facts: &Facts<'s>) -> Result<Option<&'s str>, Gap> {
     Ok(operator.and_then(|operator| operator.image_tag()))
 }
 
-/// Whether a condition about the whole cluster or a named object holds, and the value that fulfils it. None for what is
-/// about the object or node of a finding.
-pub(crate) fn met(facts: &Facts<'_>, condition: &Condition, words: &Words) -> Result<Option<String>, Gap> {
-    let whole = match &condition.subject {
-        Subject::CephCluster if facts.is_without_rook() => return Ok(condition.met_by(&Value::Null)),
+/// An object or an answer as a whole, and what evidence calls it.
+pub(crate) type Whole<'s> = (String, Cow<'s, Value>);
+
+/// The cluster, an answer of Ceph, or a named object. None for the object or node of a finding, and for what is not known.
+pub(crate) fn whole<'s>(facts: &Facts<'s>, subject: &Subject, words: &Words) -> Result<Option<Whole<'s>>, Gap> {
+    Ok(match subject {
+        Subject::CephCluster if facts.is_without_rook() => Some(("CephCluster".to_owned(), Cow::Owned(Value::Null))),
         Subject::CephCluster => {
             let cluster = serde_json::json!({"spec": facts.ceph_cluster()?.spec.all});
-            return Ok(condition.met_by(&cluster));
+            Some((ObjectRef::cluster(facts.cluster()?).to_string(), Cow::Owned(cluster)))
         }
-        Subject::Ceph => Some(&facts.ceph_status()?.whole),
-        Subject::Setting => Some(facts.ceph_settings()?),
-        Subject::Named { kind, name } => named(facts, kind, &filled(name, words))?,
+        Subject::Ceph => Some(("ceph status".to_owned(), Cow::Borrowed(&facts.ceph_status()?.whole))),
+        Subject::Setting => Some(("ceph config dump".to_owned(), Cow::Borrowed(facts.ceph_settings()?))),
+        Subject::Named { kind, name } => {
+            let name = filled(name, words);
+            named(facts, kind, &name)?.map(|whole| (format!("{kind} {name}"), Cow::Borrowed(whole)))
+        }
         Subject::Node | Subject::Object => None,
-    };
-    Ok(whole.and_then(|whole| condition.met_by(whole)))
+    })
 }
 
 /// What fulfils the conditions of a fault; None if one does not hold.
 pub(crate) fn shown(
     facts: &Facts<'_>,
-    object: &ObjectRef,
+    _: &ObjectRef,
     fault: &Fault,
     words: &Words,
 ) -> Result<Option<Vec<Evidence>>, Gap> {
     let mut evidence = Vec::new();
     for condition in &fault.conditions {
-        let Some(value) = met(facts, condition, words)? else { return Ok(None) };
-        let value = if value.is_empty() { "not set" } else { &value };
-        evidence.push(match &condition.subject {
-            Subject::Ceph => Evidence::ceph("status", format!("{}: {value}", condition.field())),
-            Subject::Setting => Evidence::ceph("config dump", format!("{}: {value}", condition.field())),
-            Subject::Named { kind, name } => {
-                Evidence { from: format!("{kind} {name}"), ..Evidence::field(object, condition.field(), value) }
-            }
-            _ => Evidence::field(object, condition.field(), value),
-        });
+        let Some((from, whole)) = whole(facts, &condition.subject, words)? else { return Ok(None) };
+        let Some(value) = condition.met_by(&whole) else { return Ok(None) };
+        evidence.push(quoted_field(from, condition, &value));
     }
     Ok(Some(evidence))
 }
 
-/// In the operator's namespace, that of the cluster, or that of the network, if its kind has one.
-fn named<'s>(facts: &Facts<'s>, kind: &str, name: &str) -> Result<Option<&'s Value>, Gap> {
-    let Some(kind) = kinds::ALL.iter().copied().find(|known| known.kind == kind) else { return Ok(None) };
-    if !kind.namespaced {
-        return facts.whole(kind, "", name);
+/// The value of a field as evidence.
+pub(crate) fn quoted_field(from: String, condition: &Condition, value: &str) -> Evidence {
+    let (field, value) = (condition.field(), if value.is_empty() { "not set" } else { value });
+    match condition.subject {
+        Subject::Ceph | Subject::Setting => {
+            Evidence { from, field: String::new(), at: None, excerpt: format!("{field}: {value}") }
+        }
+        _ => Evidence { from, field, at: None, excerpt: value.to_owned() },
     }
+}
+
+/// Whether an object can be asked for by this word. Words of a message are anybody's, and some are never filled.
+pub(crate) fn is_name(word: &str) -> bool {
+    word.starts_with(|c: char| c.is_ascii_alphanumeric()) && kinds::is_name(word)
+}
+
+/// Where `namespace/name` says, or else in the namespace of the operator, the cluster or the network.
+fn named<'s>(facts: &Facts<'s>, kind: &str, name: &str) -> Result<Option<&'s Value>, Gap> {
+    let kind = kinds::ALL.iter().copied().find(|known| known.kind == kind);
+    let Some(kind) = kind.filter(|_| name.splitn(2, '/').all(is_name)) else { return Ok(None) };
     let cluster = facts.cluster()?;
-    let places = BTreeSet::from([cluster.operator_ns.as_str(), cluster.ns.as_str(), "kube-system"]);
+    let (places, name) = match name.split_once('/') {
+        Some((ns, name)) => (BTreeSet::from([ns]), name),
+        None if kind.namespaced => (BTreeSet::from([&cluster.operator_ns, &cluster.ns, "kube-system"]), name),
+        None => return facts.whole(kind, "", name),
+    };
     let found = facts.each(places, |facts, ns| facts.whole(kind, ns, name))?;
     // An object that is not there has no field either.
     let none = found.blind.is_empty().then_some(&Value::Null);
@@ -106,15 +124,14 @@ fn named<'s>(facts: &Facts<'s>, kind: &str, name: &str) -> Result<Option<&'s Val
 
 /// A remedy in the words of what is known.
 pub(crate) fn cure_by(cure: &'static Sentence, run: &[Sentence], words: &Words) -> Remedy {
-    let commands: Vec<String> = run.iter().filter_map(|run| run.command(words)).collect();
+    let commands = commands(run, words);
     let fix = if commands.is_empty() { FixKind::Advice } else { FixKind::Guided };
     Remedy { commands, fix, ..Remedy::guided(cure.text(words)) }
 }
 
 /// The remedy for a step that fails.
 pub(crate) fn cure_of(failure: &'static Failure, words: &Words) -> Remedy {
-    let commands = failure.run.iter().filter_map(|run| run.command(words));
-    commands.fold(Remedy::guided(failure.cure()), Remedy::command)
+    Remedy { commands: commands(&failure.run, words), ..Remedy::guided(failure.cure()) }
 }
 
 /// Where a field of a pod is set, so that its operator does not take it back.

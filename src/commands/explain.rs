@@ -11,7 +11,7 @@ use crate::checks::ceph::owner;
 use crate::cli::Format;
 use crate::exit::Failed;
 use crate::fix::plans;
-use crate::knowledge::{Words, health_message};
+use crate::knowledge::{Words, commands, health_message};
 use crate::lang::page::{Block, blocks};
 use crate::lang::{Lang, Text, phrase};
 use crate::lookup;
@@ -156,8 +156,7 @@ fn of_ceph(page: &mut Page, code: &str, check: &Check, lang: Lang) {
         let words = usual_names();
         page.hang(&[(Ink::Bold, code), (Ink::Plain, ": ")], Ink::Plain, &known.means.text(&words).told(lang));
         page.hang(&[(Ink::Plain, "  → ")], Ink::Plain, &known.cure.text(&words).told(lang));
-        let commands = known.run.iter().filter_map(|run| run.command(&words));
-        commands.for_each(|command| page.line("    ", Ink::Command, &command));
+        commands(&known.run, &words).iter().for_each(|command| page.line("    ", Ink::Command, command));
     }
     if owner(code).is_some() {
         page.hang(&[], Ink::Plain, &say!("{} of Ceph is reported by {}:", code, check.code).told(lang));

@@ -98,7 +98,7 @@ pub(super) fn check_names(kind: Kind, object: &Value) -> Result<(), String> {
 }
 
 /// Names end up in commands that people paste. An API server takes only such; a bundle may hold any text.
-pub(super) fn is_name(text: &str) -> bool {
+pub(crate) fn is_name(text: &str) -> bool {
     text.len() <= 253 && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._:@+".contains(&byte))
 }
 

@@ -38,7 +38,7 @@ pub enum Subject {
     Ceph,
     /// The settings that Ceph keeps.
     Setting,
-    /// In whose name `{name}` may stand for a word of the message.
+    /// In whose name `{name}` may stand for a word of the message, and which may begin with `namespace/`.
     Named { kind: String, name: String },
 }
 
@@ -57,10 +57,7 @@ enum Test {
 impl Condition {
     /// The value that fulfils it, as text; None if there is none.
     pub fn met_by(&self, whole: &Value) -> Option<String> {
-        let mut values = vec![whole];
-        for key in &self.path {
-            values = values.into_iter().flat_map(|value| below(value, key)).collect();
-        }
+        let mut values = self.found(whole);
         values.retain(|value| !is_empty(value));
         let number = |value: &Value| text(value).parse::<f64>().ok();
         let holds = |value: &&Value| match &self.test {
@@ -78,9 +75,17 @@ impl Condition {
             _ => values.iter().copied().find(holds).map(text),
         }
     }
-}
 
-impl Condition {
+    /// What its field holds, whether that fulfils it or not.
+    pub fn values(&self, whole: &Value) -> String {
+        self.found(whole).into_iter().map(text).collect::<Vec<_>>().join(", ")
+    }
+
+    fn found<'v>(&self, whole: &'v Value) -> Vec<&'v Value> {
+        let down = |values: Vec<&'v Value>, key: &String| values.into_iter().flat_map(|it| below(it, key)).collect();
+        self.path.iter().fold(vec![whole], down)
+    }
+
     /// `spec.mon.count`
     pub fn field(&self) -> String {
         let keys = self.path.iter().filter(|key| self.subject != Subject::Setting || *key != "*");

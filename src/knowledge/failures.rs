@@ -18,8 +18,12 @@ pub enum Step {
     DiskSearch,
     /// A gateway serves its certificate: its events and log, and the operator.
     GatewayCertificate,
+    /// A daemon takes what its host has only so much of: its last words.
+    HostLimit,
     /// The kubelet pulls an image: the events of the pod.
     ImagePull,
+    /// A node keeps room for its pods: the types of its conditions.
+    NodeRoom,
     /// The operator starts: its last words.
     OperatorStart,
     /// An OSD starts: the log of the container that ended.

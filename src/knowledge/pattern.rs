@@ -171,16 +171,37 @@ impl Sentence {
         Text { template: &self.template, args: self.names.iter().map(arg).collect() }
     }
 
-    /// A command, the same in every language; none if a word for it is not known, as it could not be run.
-    pub fn command(&self, words: &Words) -> Option<String> {
+    /// As a command, which is the same in every language, and the first word that is not known for it.
+    fn command(&self, words: &Words) -> (String, Option<String>) {
         let mut parts = self.template.split("{}");
-        let mut command = parts.next().unwrap_or_default().to_owned();
+        let (mut command, mut open) = (parts.next().unwrap_or_default().to_owned(), None);
         for (name, part) in self.names.iter().zip(parts) {
-            command.push_str(words.get(name).filter(|word| is_plain(word))?);
+            match words.get(name).filter(|word| is_plain(word)) {
+                Some(word) => command.push_str(word),
+                None => {
+                    command.push_str(&format!("<{name}>"));
+                    open.get_or_insert_with(|| format!("<{name}>"));
+                }
+            }
             command.push_str(part);
         }
-        Some(command)
+        (command, open)
     }
+}
+
+/// Commands that may be pasted together. One that lacks a word is a remark, and so are those after it, which may rely on it.
+pub fn commands(run: &[Sentence], words: &Words) -> Vec<String> {
+    let mut waits = false;
+    let commands = run.iter().map(|run| match run.command(words) {
+        (remark, _) if remark.starts_with('#') => remark,
+        (command, Some(open)) => {
+            waits = true;
+            format!("# fill in {open}: {command}")
+        }
+        (command, None) if waits => format!("# after that: {command}"),
+        (command, None) => command,
+    });
+    commands.collect()
 }
 
 /// A name of a place; braces also stand in JSON and in templates of kubectl.
@@ -228,13 +249,22 @@ mod tests {
     }
 
     #[test]
-    fn a_command_is_whole_or_none() {
-        let run = Sentence::new("kubectl -n {ns} get cm -o jsonpath='{.data}' {name}");
-        let mut words = Words::from([("ns".into(), "rook-ceph".into())]);
-        assert_eq!(run.command(&words), None);
+    fn a_command_that_lacks_a_word_is_a_remark() {
+        let run = ["kubectl -n {ns} get cm {name} -o jsonpath='{.data}' > a", "# if so: echo {name}", "rm b"];
+        let run = run.map(Sentence::new);
+        let mut words = Words::from([("ns".into(), "x".into())]);
+        let open = [
+            "# fill in <name>: kubectl -n x get cm <name> -o jsonpath='{.data}' > a",
+            "# if so: echo <name>",
+            "# after that: rm b",
+        ];
+        assert_eq!(commands(&run, &words), open);
         words.insert("name".into(), "a;rm".into());
-        assert_eq!(run.command(&words), None);
-        words.insert("name".into(), "a".into());
-        assert_eq!(run.command(&words).unwrap(), "kubectl -n rook-ceph get cm -o jsonpath='{.data}' a");
+        assert_eq!(commands(&run, &words), open);
+        words.insert("name".into(), "c".into());
+        assert_eq!(
+            commands(&run, &words),
+            ["kubectl -n x get cm c -o jsonpath='{.data}' > a", "# if so: echo c", "rm b"]
+        );
     }
 }

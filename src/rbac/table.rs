@@ -38,6 +38,14 @@ const OPENED: &[(Kind, Where)] = &[
     (kinds::OBJECT_STORE, Where::OfCluster),
     (kinds::OBJECT_ZONE, Where::OfCluster),
     (kinds::CEPH_CONNECTION, Where::OfOperator),
+    // Whose fields a cure corrects.
+    (kinds::STORAGE_CLASS, Where::Everywhere),
+    (kinds::CSI_DRIVER, Where::Everywhere),
+    (kinds::DRIVER, Where::OfOperator),
+    (kinds::NETWORK_ATTACHMENT, Where::Everywhere),
+    (kinds::SUBNET, Where::Everywhere),
+    (kinds::VPC, Where::Everywhere),
+    (kinds::PROVIDER_NETWORK, Where::Everywhere),
 ];
 
 /// What fixes change, and how: the verbs on a kind. Who patches an object reads it again before.

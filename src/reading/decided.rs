@@ -1,10 +1,12 @@
 //! Which of several causes that one message has: decided by a look at the objects that tell.
 
-use super::surroundings;
+use std::borrow::Cow;
+
+use super::names;
 use crate::check::{Evidence, Finding, ObjectRef};
-use crate::checks::known;
+use crate::checks::known::{self, Whole};
 use crate::facts::{Facts, Gap, Kind, kinds};
-use crate::knowledge::{Condition, Meaning, Product, Subject, Words};
+use crate::knowledge::{Meaning, Product, Subject, Words};
 use crate::objects::kube::Pod;
 
 /// Whether all conditions of a meaning hold. What the first found becomes its word `value`, which the names of objects in
@@ -21,15 +23,14 @@ pub(super) fn holds(
     if meaning.message.conditions.is_empty() {
         return Ok(true);
     }
-    let object = object_of(facts, finding, evidence);
-    let mut words = surroundings(facts, finding);
+    let mut words = names::meant(facts, finding, evidence);
     words.extend(meaning.words.clone());
     for (at, condition) in meaning.message.conditions.iter().enumerate() {
-        let met = match met(facts, finding, object.as_ref(), condition, &words) {
+        let whole = match subject(facts, finding, evidence, &condition.subject, &words) {
             Err(Gap::Wanted(wanted)) => return Err(Gap::Wanted(wanted)),
-            met => met.unwrap_or_default(),
+            whole => whole.unwrap_or_default(),
         };
-        let Some(value) = met else { return Ok(false) };
+        let Some(value) = whole.and_then(|(_, whole)| condition.met_by(&whole)) else { return Ok(false) };
         if at == 0 {
             words.insert("value".to_owned(), value);
         }
@@ -46,25 +47,22 @@ fn object_of(facts: &Facts<'_>, finding: &Finding, evidence: &Evidence) -> Optio
     pods.next().or(finding.objects.first().cloned())
 }
 
-fn met(
-    facts: &Facts<'_>,
+/// What a condition or a look is about, where these words are said of this finding.
+pub(super) fn subject<'s>(
+    facts: &Facts<'s>,
     finding: &Finding,
-    object: Option<&ObjectRef>,
-    condition: &Condition,
+    evidence: &Evidence,
+    subject: &Subject,
     words: &Words,
-) -> Result<Option<String>, Gap> {
-    let whole = match &condition.subject {
-        Subject::Node => match finding.at.iter().find_map(|place| place.as_node()) {
-            Some(node) => facts.whole(kinds::NODE, "", node)?,
-            None => None,
-        },
-        Subject::Object => match object.and_then(|object| Some((kind_of(object)?, object))) {
-            Some((kind, object)) => facts.whole(kind, &object.namespace, &object.name)?,
-            None => None,
-        },
-        _ => return known::met(facts, condition, words),
+) -> Result<Option<Whole<'s>>, Gap> {
+    let object = match subject {
+        Subject::Node => finding.at.iter().find_map(|place| place.as_node()).map(ObjectRef::node),
+        Subject::Object => object_of(facts, finding, evidence),
+        _ => return known::whole(facts, subject, words),
     };
-    Ok(whole.and_then(|whole| condition.met_by(whole)))
+    let Some((kind, object)) = object.and_then(|object| Some((kind_of(&object)?, object))) else { return Ok(None) };
+    let whole = facts.whole(kind, &object.namespace, &object.name)?;
+    Ok(whole.map(|whole| (object.to_string(), Cow::Borrowed(whole))))
 }
 
 fn kind_of(object: &ObjectRef) -> Option<Kind> {

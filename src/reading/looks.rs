@@ -1,6 +1,7 @@
 //! Whether a remedy does something or only sends to look.
 
 use crate::check::Remedy;
+use crate::facts::{CephCommand, kinds};
 
 /// Words of a command, at the place of its verb, that change nothing.
 const LOOKS: &[&str] = &[
@@ -51,6 +52,9 @@ const OF_CEPH: &[&str] = &[
 /// Words that make a command of Ceph act, whatever else it says: `health mute`, `config set`.
 const ACTS_OF_CEPH: &[&str] = &["set", "mute", "unmute", "rm"];
 
+/// The short names of kinds that are read.
+const SHORT: &[&str] = &["cm", "crd", "deploy", "ds", "net-attach-def", "ns", "pdb", "pv", "pvc", "sc", "svc"];
+
 /// Programs that only look, run in a pod or on a host.
 const LOOKERS: &[&str] = &[
     "cat",
@@ -87,6 +91,32 @@ pub fn only_looks(remedy: &Remedy) -> bool {
 pub fn has_cure(remedy: &Remedy) -> bool {
     let later = |command: &str| Some(command.strip_prefix("# ")?.split_once(": ")?.1.to_owned());
     !only_looks(remedy) || remedy.commands.iter().filter_map(|command| later(command)).any(|command| !looks(&command))
+}
+
+/// Whether a command only shows what the program reads itself: logs, events, objects of the kinds that it knows, the answers of
+/// Ceph that it asks for. To save a copy is no such look, and neither is to see whether a cure has worked.
+pub fn shows_what_is_read(command: &str) -> bool {
+    let (when, command) = command.strip_prefix("# ").and_then(|it| it.split_once(": ")).unwrap_or(("", command));
+    if when.contains("has worked") || command.contains(" > ") || !looks(command) {
+        return false;
+    }
+    let words = command.split(" | ").next().unwrap_or_default().split_whitespace();
+    let words: Vec<&str> = words.take_while(|word| *word != "#").filter(|word| !word.starts_with("--conf=")).collect();
+    if let Some(at) = words.iter().rposition(|word| *word == "ceph") {
+        // Which crash to open, and which PG, the reader chooses from these lists.
+        let is_list = |asked: &&CephCommand| ![CephCommand::CrashLs, CephCommand::PgDumpBrief].contains(asked);
+        return CephCommand::ALL.iter().filter(is_list).any(|asked| asked.words() == &words[at + 1..]);
+    }
+    let is_read = |named: &str| {
+        let named = named.split(['/', '.']).next().unwrap_or_default();
+        SHORT.contains(&named) || kinds::ALL.iter().any(|it| it.plural == named || it.kind.eq_ignore_ascii_case(named))
+    };
+    match words[..] {
+        ["kubectl", "-n", _, verb, what, ..] | ["kubectl", verb, what, ..] => {
+            ["logs", "events"].contains(&verb) || (["get", "describe"].contains(&verb) && what.split(',').all(is_read))
+        }
+        _ => false,
+    }
 }
 
 pub(super) fn looks(command: &str) -> bool {
@@ -157,6 +187,24 @@ mod tests {
         ] {
             let remedy = commands.iter().fold(Remedy::guided(say!("x")), |remedy, run| remedy.command(*run));
             assert_eq!(only_looks(&remedy), only, "{commands:?}");
+        }
+    }
+
+    #[test]
+    fn only_what_no_api_shows_is_left_to_the_reader() {
+        for (command, is_read) in [
+            ("kubectl -n a logs deploy/b --previous", true),
+            ("# if it hangs: kubectl describe node a", true),
+            ("kubectl get pv,storageclass -o yaml | grep pool", true),
+            ("kubectl -n a exec deploy/rook-ceph-tools -- ceph osd tree", true),
+            ("kubectl -n a exec deploy/rook-ceph-tools -- ceph pg 1.0 query", false),
+            ("kubectl -n a get secret b", false),
+            ("kubectl get storageclass a -o yaml > a.yaml", false),
+            ("kubectl get pods -o name | xargs kubectl delete", false),
+            ("# it has worked when they run: kubectl get pods", false),
+            ("dmesg  # on a", false),
+        ] {
+            assert_eq!(shows_what_is_read(command), is_read, "{command}");
         }
     }
 

@@ -1,6 +1,6 @@
 //! Known faults of a release that no message tells of, and whose effect a check sees.
 
-use super::{Reading, Why, surroundings};
+use super::{Reading, Why, names};
 use crate::check::{Check, Evidence, Finding};
 use crate::checks::known::shown;
 use crate::facts::{Facts, Gap};
@@ -13,7 +13,7 @@ pub(super) fn behind(
     versions: &Versions,
 ) -> Result<Option<Reading>, Gap> {
     let Some(object) = finding.objects.first() else { return Ok(None) };
-    let words = surroundings(facts, finding);
+    let words = names::around(facts, finding);
     let faults = knowledge::all().faults().iter().filter(|fault| {
         let is_seen = fault.explains.iter().any(|code| code == check.code);
         !fault.is_broken && is_seen && fault.releases.hold(versions) == Some(true)

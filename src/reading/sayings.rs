@@ -117,7 +117,7 @@ fn of_pods(facts: &Facts<'_>, ns: &str, labels: &str) -> Result<Vec<Saying>, Gap
     gather(ill.map(|row| of_pod(facts, ns, &row.name)))
 }
 
-fn of_pod(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Vec<Saying>, Gap> {
+pub(super) fn of_pod(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Vec<Saying>, Gap> {
     let pod = facts.pod(ns, name)?;
     let object = ObjectRef::of::<Pod>(&pod.metadata);
     let mut said = Vec::new();

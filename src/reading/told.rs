@@ -1,7 +1,7 @@
 //! What was found, told: the reason in the summary of a finding, the cure as its remedy.
 
-use super::{Reading, Why, looks, only_looks, silence, surroundings};
-use crate::check::{Finding, Remedy, Severity};
+use super::{Reading, Why, looks, only_looks, silence};
+use crate::check::{Evidence, Finding, Remedy, Severity};
 use crate::checks::ceph::{ceph_command, patch_cluster};
 use crate::checks::known::cure_by;
 use crate::checks::opr::{OPERATOR, upgrade};
@@ -20,17 +20,15 @@ impl Reading {
             finding.severity = Severity::Critical;
         }
         let from = self.evidence.from.clone();
-        finding.evidence.retain(|evidence| *evidence != self.evidence);
-        finding.evidence.insert(0, self.evidence);
-        if let Some(beside) = self.beside {
-            finding.evidence.retain(|evidence| *evidence != beside);
-            finding.evidence.insert(0, beside);
-        }
+        let words = self.words(facts, finding);
+        let mut looked = self.looked(facts, finding).unwrap_or_default();
+        looked.retain(|evidence| *evidence != self.evidence);
+        let first: Vec<Evidence> = self.beside.into_iter().chain([self.evidence]).chain(looked).collect();
+        finding.evidence.retain(|evidence| !first.contains(evidence));
+        finding.evidence.splice(..0, first);
         finding.has_reason |= !matches!(self.why, Why::Unknown);
-        let mut words = surroundings(facts, finding);
         let (why, remedy) = match self.why {
-            Why::Known(Meaning { message, words: said, .. }) => {
-                words.extend(said);
+            Why::Known(Meaning { message, .. }) => {
                 let why = message.means.text(&words);
                 if message.restart_cures && !only_looks(&finding.remedy) {
                     finding.summary = because(finding.summary.clone(), why);

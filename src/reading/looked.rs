@@ -1,0 +1,56 @@
+//! The looks that a known message asks for, taken: the value that its cure corrects, the pods that it sends to.
+
+use serde_json::Value;
+
+use super::sayings::{PODS, of_pod};
+use super::{decided, faults::is_fault};
+use crate::check::{Evidence, Finding};
+use crate::checks::known::{is_name, quoted_field};
+use crate::facts::{Facts, Gap};
+use crate::knowledge::{Condition, Look, Message, Words, filled};
+
+/// What the looks show. One that cannot be taken shows nothing.
+pub(super) fn at(
+    facts: &Facts<'_>,
+    finding: &Finding,
+    said: &Evidence,
+    message: &Message,
+    words: &Words,
+) -> Result<Vec<Evidence>, Gap> {
+    let seen = facts.each(&message.look, |facts, look| {
+        let seen = match look {
+            Look::Field(field) => of_field(facts, finding, said, field, words),
+            Look::Pods { ns, labels } => of_pods(facts, &filled(ns, words), &filled(labels, words)),
+        };
+        seen.or_else(|gap| if matches!(gap, Gap::Wanted(_)) { Err(gap) } else { Ok(Vec::new()) })
+    })?;
+    Ok(seen.seen.into_iter().flat_map(|(_, evidence)| evidence).collect())
+}
+
+fn of_field(
+    facts: &Facts<'_>,
+    finding: &Finding,
+    said: &Evidence,
+    field: &Condition,
+    words: &Words,
+) -> Result<Vec<Evidence>, Gap> {
+    let Some((from, whole)) = decided::subject(facts, finding, said, &field.subject, words)? else {
+        return Ok(Vec::new());
+    };
+    // Of an object that was not found nobody knows the fields.
+    Ok(if *whole == Value::Null { Vec::new() } else { vec![quoted_field(from, field, &field.values(&whole))] })
+}
+
+/// The first pods that are not well, each with the last fault that is said of it.
+fn of_pods(facts: &Facts<'_>, ns: &str, labels: &str) -> Result<Vec<Evidence>, Gap> {
+    if !is_name(ns) || !labels.split([',', '=', '/']).all(is_name) {
+        return Ok(Vec::new());
+    }
+    let rows = facts.pods_where(ns, labels)?;
+    let ill = rows.iter().filter(|row| !row.is_well() && !row.is_done() && !row.is_replaced()).take(PODS);
+    let said = facts.each(ill.clone(), |facts, row| of_pod(facts, ns, &row.name))?;
+    let faults = said.seen.into_iter().filter_map(|(_, said)| {
+        said.into_iter().rev().find(|saying| !saying.is_of_log || is_fault(&saying.evidence.excerpt))
+    });
+    Ok(faults.map(|saying| saying.evidence).chain(ill.map(|row| Evidence::pod_row(row, ns))).collect())
+}

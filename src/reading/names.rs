@@ -1,0 +1,119 @@
+//! What the sentences and commands of knowledge may name beside the words of a message: the objects around a finding.
+
+use std::collections::BTreeSet;
+
+use crate::check::{Evidence, Finding, ObjectRef, Place};
+use crate::checks::known::named_by;
+use crate::facts::Facts;
+use crate::knowledge::Words;
+use crate::objects::kube::Pod;
+use crate::objects::multus::wanted_networks;
+
+/// By this annotation Kube-OVN tells the subnet of a pod.
+const SUBNET: &str = "ovn.kubernetes.io/logical_switch";
+
+/// The names that are certain. They come from what was read anyway.
+pub(super) fn around(facts: &Facts<'_>, finding: &Finding) -> Words {
+    let mut words = finding.objects.first().map(|object| named_by(facts, object)).unwrap_or_default();
+    if let Some(node) = finding.at.iter().find_map(Place::as_node) {
+        words.insert("node".to_owned(), node.to_owned());
+    }
+    for kind in ["mon", "osd"] {
+        words.extend(finding.at.iter().find_map(|place| place.as_daemon(kind)).map(|id| (kind.into(), id.into())));
+    }
+    words
+}
+
+/// The same, and the volume, pool or network that these words about the finding mean.
+pub(super) fn meant(facts: &Facts<'_>, finding: &Finding, said: &Evidence) -> Words {
+    let mut words = around(facts, finding);
+    let said = format!("{} {}", said.from, said.excerpt);
+    for (word, names) in candidates(facts, finding) {
+        let Some(name) = choose(names, &said) else { continue };
+        match name.split_once('/') {
+            Some((ns, name)) => words.extend([(format!("{word}_ns"), ns.to_owned()), (word.into(), name.to_owned())]),
+            None => drop(words.insert(word.to_owned(), name)),
+        }
+    }
+    words.extend(finding.objects.first().and_then(|object| workload(facts, object)).map(|it| ("workload".into(), it)));
+    words
+}
+
+/// For each word, everything around the finding that it could stand for.
+fn candidates(facts: &Facts<'_>, finding: &Finding) -> [(&'static str, Vec<String>); 8] {
+    let of_kind = |kind: &'static str| finding.objects.iter().filter(move |object| object.kind == kind);
+    let names = |kind| of_kind(kind).map(|object| object.name.clone());
+    let full_names = |kind| of_kind(kind).map(|object| format!("{}/{}", object.namespace, object.name));
+    let (mut claims, mut nads, mut pools) = (Vec::new(), Vec::new(), Vec::new());
+    for place in &finding.at {
+        match place {
+            Place::Volume(claim) => claims.push(claim.clone()),
+            Place::Network(nad) if nad.contains('/') => nads.push(nad.clone()),
+            Place::Pool(pool) => pools.push(pool.clone()),
+            _ => {}
+        }
+    }
+    claims.extend(full_names("PersistentVolumeClaim"));
+    let pods: Vec<&Pod> = of_kind("Pod").filter_map(|object| pod(facts, object)).collect();
+    let labels = |key: &'static str| pods.iter().filter_map(move |pod| pod.metadata.labels.get(key).cloned());
+    nads.extend(pods.iter().flat_map(|pod| wanted_networks(pod).unwrap_or_default()).map(|it| it.full_name()));
+    let subnets = pods.iter().filter_map(|pod| pod.metadata.annotations.get(SUBNET).cloned());
+    // A pod with further networks may have a subnet in each.
+    let subnets = names("Subnet").chain(subnets.filter(|_| nads.is_empty())).collect();
+    let volumes = facts.volumes().unwrap_or_default().iter().filter(|row| claims.contains(&row.claim));
+    let classes = volumes.clone().map(|row| row.storage_class.clone()).chain(names("StorageClass"));
+    let classes: Vec<String> = classes.collect();
+    let parameters = |key: &'static str| {
+        let all = facts.storage_classes().unwrap_or_default().iter();
+        all.filter(|it| classes.contains(&it.metadata.name)).filter_map(move |it| it.parameters.get(key).cloned())
+    };
+    let filesystems = names("CephFilesystem").chain(labels("rook_file_system")).chain(parameters("fsName"));
+    [
+        ("pv", volumes.map(|row| row.name.clone()).chain(names("PersistentVolume")).collect()),
+        ("pool", pools.into_iter().chain(names("CephBlockPool")).chain(parameters("pool")).collect()),
+        ("filesystem", filesystems.collect()),
+        ("store", names("CephObjectStore").chain(labels("rook_object_store")).collect()),
+        ("nad", nads.into_iter().chain(full_names("NetworkAttachmentDefinition")).collect()),
+        ("subnet", subnets),
+        ("storageclass", classes),
+        ("claim", claims),
+    ]
+}
+
+/// The only one, or the only one that the words name. To guess would send a command to the wrong object.
+fn choose(names: Vec<String>, said: &str) -> Option<String> {
+    let mut names: BTreeSet<String> = names.into_iter().filter(|name| !name.is_empty()).collect();
+    if names.len() > 1 {
+        let words: BTreeSet<&str> = said.split(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c)).collect();
+        names.retain(|name| name.rsplit('/').next().is_some_and(|name| words.contains(name)));
+    }
+    names.pop_first().filter(|_| names.is_empty())
+}
+
+fn pod<'s>(facts: &Facts<'s>, object: &ObjectRef) -> Option<&'s Pod> {
+    facts.at_hand::<Pod>().into_iter().find(|pod| ObjectRef::of::<Pod>(&pod.metadata) == *object)
+}
+
+/// `deployment/web`, as kubectl takes it.
+fn workload(facts: &Facts<'_>, object: &ObjectRef) -> Option<String> {
+    let (kind, name) = match object.kind.as_str() {
+        "Pod" => pod(facts, object)?.workload()?,
+        kind => (kind, object.name.as_str()),
+    };
+    ["Deployment", "DaemonSet", "StatefulSet"].contains(&kind).then(|| format!("{}/{name}", kind.to_lowercase()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn of_several_the_words_must_name_one() {
+        let chosen = |names: &[&str], said| choose(names.iter().map(|name| (*name).to_owned()).collect(), said);
+        assert_eq!(chosen(&["a/public", "a/public", ""], "no word of it").as_deref(), Some("a/public"));
+        assert_eq!(chosen(&["a/public", "a/cluster"], "[x/y:public]: failed").as_deref(), Some("a/public"));
+        assert_eq!(chosen(&["a/public", "a/cluster"], "public-net failed"), None);
+        assert_eq!(chosen(&["a/data", "b/data"], "claim data"), None);
+        assert_eq!(chosen(&[], "public"), None);
+    }
+}
