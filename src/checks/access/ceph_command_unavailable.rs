@@ -79,7 +79,6 @@ fn severity(facts: &Facts<'_>) -> Result<Severity, Gap> {
 fn finding(cluster: &Cluster, severity: Severity, unknown: &Unknown, why: Text, fix: Text) -> Finding {
     let summary = say!("Ceph cannot be asked: {}", why);
     let remedy = Remedy::advice(fix)
-        .command(format!("kubectl -n {} get pods -l 'app in (rook-ceph-tools,rook-ceph-mon)' -o wide", cluster.ns))
         .command(format!("kubectl -n {} exec deploy/rook-ceph-tools -- ceph status --connect-timeout 5", cluster.ns));
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).evidence([Evidence::unknown(unknown)])
 }

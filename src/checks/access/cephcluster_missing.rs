@@ -54,9 +54,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Some(other) => say!("there is no CephCluster in this namespace, but one in {}", other.metadata.namespace),
         None => say!("there is no CephCluster in any namespace; the operator runs in {}", ns),
     };
-    let remedy = Remedy::advice(say!("create a CephCluster, or choose the namespace or context that has one"))
-        .command("kubectl get cephclusters -A")
-        .command(format!("kubectl -n {ns} logs deployment/{} --tail=20", operator.metadata.name));
+    let remedy = Remedy::advice(say!("create a CephCluster, or choose the namespace or context that has one"));
     let evidence = Evidence::field(&object, "metadata.name", "an operator, and no CephCluster");
     let young = operator.metadata.creation_timestamp.is_some_and(|made| facts.now().duration_since(made) < INSTALLING);
     let severity = if young { Severity::Info } else { Severity::Warning };

@@ -59,10 +59,7 @@ fn finding(facts: &Facts<'_>, summary: Text, excerpt: &str) -> Result<Finding, G
             listed(drivers.into_keys())
         )
     };
-    let remedy = Remedy::advice(advice)
-        .command("kubectl config current-context")
-        .command("kubectl get crd cephclusters.ceph.rook.io")
-        .command("kubectl get deployments -A --field-selector metadata.name=rook-ceph-operator");
+    let remedy = Remedy::advice(advice).command("kubectl config current-context");
     let evidence = Evidence::field(&object, "discovery", excerpt);
     Ok(Finding::warning(object, summary, remedy).evidence([evidence]))
 }

@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::{configurations, failed_webhook, webhook_object};
+use super::{Configuration, configurations, failed_webhook, webhook_object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Text};
 use crate::checks::opr::{OPERATOR, operator_log};
@@ -107,13 +107,11 @@ struct Backend {
     commands: Vec<String>,
     /// The tool can take it away.
     auto: bool,
-    /// Nothing serves it, so that it may be left over.
-    is_deserted: bool,
 }
 
 impl Backend {
-    fn new(why: Text, fix: Text, command: &str) -> Self {
-        Self { why, fix, commands: vec![command.to_owned()], auto: false, is_deserted: false }
+    fn new(why: Text, fix: Text) -> Self {
+        Self { why, fix, commands: Vec::new(), auto: false }
     }
 }
 
@@ -132,11 +130,8 @@ fn backend(facts: &Facts<'_>, webhook: &str, failure: &Failure<'_>) -> Result<Op
         return Ok(None);
     }
     let Some((name, ns)) = service(message) else {
-        let command = "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations";
-        let why = say!("its URL does not answer");
-        return Ok(Some(Backend::new(why, say!("bring the address that is named back"), command)));
+        return Ok(Some(Backend::new(say!("its URL does not answer"), say!("bring the address that is named back"))));
     };
-    let command = format!("kubectl -n {ns} get svc,endpointslices,pods");
     let Some(service) = facts.object::<Service>(ns, name)? else {
         return absent(facts, webhook, name, ns).map(Some);
     };
@@ -152,31 +147,43 @@ fn backend(facts: &Facts<'_>, webhook: &str, failure: &Failure<'_>) -> Result<Op
     if ready && (absent || !fresh) {
         return Ok(None);
     }
-    let why = match ready {
-        true => say!("its Service {}/{} does not answer, though a pod of it is Ready", ns, name),
-        false => say!("no pod of its Service {}/{} is Ready", ns, name),
-    };
-    let fix = match ready {
-        true => say!("look at what lies between the API server and its pods: NetworkPolicy, firewall, the pod's port"),
-        false => say!("bring its pods back; if they are gone for good, save the webhook's configuration and delete it"),
-    };
-    Ok(Some(Backend { is_deserted: !ready, ..Backend::new(why, fix, &command) }))
+    if ready {
+        return Ok(Some(Backend::new(
+            say!("its Service {}/{} does not answer, though a pod of it is Ready", ns, name),
+            say!("look at what lies between the API server and its pods: NetworkPolicy, firewall, the pod's port"),
+        )));
+    }
+    let why = say!("no pod of its Service {}/{} is Ready", ns, name);
+    let fix = say!("bring its pods back; if they are gone for good, save the webhook's configuration and delete it");
+    let found = configurations(facts, webhook).settled()?.unwrap_or_default();
+    Ok(Some(Backend { commands: removal(&found, "# if it is gone for good: "), ..Backend::new(why, fix) }))
+}
+
+/// The commands that save configurations and delete them, the latter after these words.
+fn removal(found: &[Configuration<'_>], when: &str) -> Vec<String> {
+    let commands = found.iter().flat_map(|configuration| {
+        let (word, name) = (configuration.word(), configuration.name);
+        [
+            format!("kubectl get {word} {name} -o yaml > {word}-{name}.yaml"),
+            format!("{when}kubectl delete {word} {name}"),
+        ]
+    });
+    commands.collect()
 }
 
 /// The API server does not accept the certificate. One that ran out was mostly renewed in its Secret in time, and the
 /// program that serves it still holds the old one.
 fn certificate(message: &str, ns: &str, service: &str, pod: Option<&str>) -> Backend {
-    let look = format!("kubectl -n {ns} get svc,endpointslices,pods");
     let Some(pod) = pod.filter(|_| message.contains("certificate has expired")) else {
         let why = say!("the certificate of its Service {}/{} is not accepted", ns, service);
-        return Backend::new(why, say!("renew its certificate and the caBundle of its configuration"), &look);
+        return Backend::new(why, say!("renew its certificate and the caBundle of its configuration"));
     };
     let why = say!("the certificate that its Service {}/{} shows has expired", ns, service);
     let fix = say!(
         "restart the pod {}: it still shows its old certificate if the Secret with it was renewed in time. If the new pod shows an expired one, too, renew the certificate in the Secret first",
         pod
     );
-    Backend::new(why, fix, &format!("kubectl -n {ns} delete pod {pod}"))
+    Backend { commands: vec![format!("kubectl -n {ns} delete pod {pod}")], ..Backend::new(why, fix) }
 }
 
 /// Its Service is gone; with its namespace, if that is known to be gone, too. The finding stands without knowing that.
@@ -189,31 +196,14 @@ fn absent(facts: &Facts<'_>, webhook: &str, name: &str, ns: &str) -> Result<Back
         false => say!("its Service {}/{} does not exist", ns, name),
     };
     let fix = say!("install its backend again; if it is gone for good, save the webhook's configuration and delete it");
-    let mut backend = Backend::new(why, fix, &format!("kubectl get namespace {ns}; kubectl -n {ns} get svc"));
-    for configuration in &found {
-        let (word, name) = (configuration.word(), configuration.name);
-        backend.commands.push(format!("kubectl get {word} {name} -o yaml > {word}-{name}.yaml"));
-        backend.commands.push(format!("kubectl delete {word} {name}"));
-    }
-    backend.is_deserted = true;
-    backend.auto = gone && !found.is_empty() && found.iter().all(|configuration| configuration.is_served_from(ns));
-    Ok(backend)
+    let auto = gone && !found.is_empty() && found.iter().all(|configuration| configuration.is_served_from(ns));
+    let commands = removal(&found, if gone { "" } else { "# if it is gone for good: " });
+    Ok(Backend { why, fix, commands, auto })
 }
 
 fn finding(name: &str, failure: Failure<'_>, backend: Backend) -> Finding {
     let summary = say!("admission webhook {} refuses writes: {}", name, backend.why);
-    let named = backend.commands.len() > 1;
     let remedy = backend.commands.into_iter().fold(Remedy::proved(backend.fix), Remedy::command);
-    let find = format!(
-        "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r '.items[] | select(any(.webhooks[]?; .name == \"{name}\")) | .kind + \"/\" + .metadata.name'"
-    );
-    let remedy = match (named, backend.is_deserted) {
-        (true, _) => remedy,
-        (false, false) => remedy.command(find),
-        (false, true) => remedy
-            .command(format!("{find} | xargs kubectl get -o yaml > webhook.yaml"))
-            .later("if it is gone for good", "kubectl delete -f webhook.yaml"),
-    };
     let remedy = if backend.auto { remedy.auto() } else { remedy };
     Finding::critical(webhook_object(name), summary, remedy).since(failure.at).evidence([failure.evidence])
 }

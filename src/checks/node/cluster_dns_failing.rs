@@ -40,12 +40,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if pods.is_empty() {
         return nobody(facts);
     }
-    let down: Vec<&PodRow> = pods.iter().copied().filter(|row| !row.is_well()).collect();
-    if down.len() == pods.len() {
-        return Ok(Answered::judged(vec![all_down(&down, label).evidence(unresolved(facts)?)]));
-    }
     // The row of a pod on a node that is lost still says Running.
-    let nodes = facts.nodes()?;
+    let nodes = if pods.iter().any(|row| row.is_well()) { facts.nodes()? } else { &[] };
     let lost = |row: &PodRow| nodes.iter().any(|node| node.name == row.node && !node.is_ready());
     let down: Vec<&PodRow> = pods.iter().copied().filter(|row| !row.is_well() || lost(row)).collect();
     if down.len() == pods.len() {
@@ -72,8 +68,7 @@ fn nobody(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let replicas = idle.spec.replicas.unwrap_or(1);
     let summary =
         say!("DNS has no pod (Deployment {} asks for {}): no name resolves in the cluster", meta.name, replicas);
-    let fix = Remedy::guided(say!("ask who scaled it down, and scale it up; if nobody did, its events say why"))
-        .command(format!("kubectl -n {} describe deploy {}", meta.namespace, meta.name))
+    let fix = Remedy::guided(say!("ask who scaled it down, and scale it up"))
         .command(format!("kubectl -n {} scale deploy {} --replicas=2", meta.namespace, meta.name));
     let evidence = Evidence::field(&object, "spec.replicas", replicas);
     Ok(Answered::judged(vec![Finding::critical(object, summary, fix).evidence([evidence])]))
@@ -97,12 +92,11 @@ fn all_down(down: &[&PodRow], label: &str) -> Finding {
     let ns = down.first().map_or("kube-system", |row| row.ns.as_str());
     let summary = say!("no DNS pod is Ready: no name resolves in the cluster");
     let remedy =
-        Remedy::open(say!("find out why the DNS pods do not run; most often it is the network of their nodes"))
+        Remedy::open(say!("repair what keeps the DNS pods from running; most often it is the network of their nodes"))
             .later(
                 "when the network of their nodes is repaired, or these are cordoned",
                 &format!("kubectl -n {ns} delete pods -l '{label}'"),
-            )
-            .command(format!("kubectl -n {ns} describe pods -l '{label}'"));
+            );
     let remedy = match down.iter().any(|row| row.name.starts_with("coredns-") && row.status == "CrashLoopBackOff") {
         true => remedy
             .later("if it began with a change of the Corefile", &format!("kubectl -n {ns} edit configmap coredns")),

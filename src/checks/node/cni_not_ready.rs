@@ -101,28 +101,32 @@ fn refusing<'s>(facts: &Facts<'s>, nodes: &'s [NodeRow], found: &[Finding]) -> R
     let suspects = nodes.iter().filter(|node| node.is_ready() && !known(node));
     let opened = facts.each(suspects, |facts, node| facts.object::<Node>("", &node.name));
     let (opened, boots) = both(opened, boots(facts, |_| true))?;
+    let agent = facts.daemon_sets()?.iter().find(|set| AGENTS.contains(&set.metadata.name.as_str()));
     let unavailable = opened.seen.into_iter().filter_map(|(row, node)| {
         let said = condition(&node?.status.conditions, "NetworkUnavailable").filter(|it| it.status == "True")?;
         // What was written before the boot says nothing of the network after it.
         let is_old = boots.seen.get(&row.name).is_some_and(|boot| said.last_heartbeat_time < Some(boot.at));
         // A boot that was not seen may be younger still.
         let is_sure = boots.blind.is_empty();
-        (is_sure && !is_old).then(|| (row, unavailable(row, said)))
+        (is_sure && !is_old).then(|| (row, unavailable(row, said, agent)))
     });
     let seen = unavailable.collect();
     let blind = [pending.blind, opened.blind, boots.blind].into_iter().flatten().collect();
     Ok(Each { seen, blind })
 }
 
-fn unavailable(row: &NodeRow, said: &Condition) -> Finding {
+fn unavailable(row: &NodeRow, said: &Condition, agent: Option<&DaemonSet>) -> Finding {
     let object = ObjectRef::node(&row.name);
     let summary = say!("node {} is Ready, but its network is not set up: it takes no pods", row.name);
     let remedy = Remedy::guided(say!(
         "look at what sets up the network of {}: the CNI's agent there, or the cloud's route controller",
         row.name
-    ))
-    .later("if the agent runs there, so that it reports again", "kubectl -n <namespace> delete pod <its pod there>")
-    .command(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={}", row.name));
+    ));
+    let remedy = agent.iter().fold(remedy, |remedy, set| {
+        let (ns, labels) = (&set.metadata.namespace, set.pod_labels());
+        let delete = format!("kubectl -n {ns} delete pod -l {labels} --field-selector spec.nodeName={}", row.name);
+        remedy.later("so that the agent reports again", &delete)
+    });
     let excerpt = format!("True, {}: {}", said.reason, said.message);
     let evidence = Evidence::field(&object, "status.conditions[NetworkUnavailable]", excerpt);
     Finding::new(Severity::Critical, object, summary, remedy)
@@ -141,9 +145,7 @@ fn plugin_not_ready(row: &NodeRow, node: &Node) -> Option<Finding> {
     let ready = condition(&node.status.conditions, "Ready").filter(|ready| is_of_network(ready))?;
     let object = ObjectRef::node(&row.name);
     let summary = say!("network plugin of node {} is not ready: no pod can start there", row.name);
-    let remedy = Remedy::guided(say!("look at the CNI's agent on {} and at /etc/cni/net.d of the host", row.name))
-        .command(format!("kubectl describe node {}", row.name))
-        .command(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={}", row.name));
+    let remedy = Remedy::guided(say!("get the CNI's agent running on {}: it writes /etc/cni/net.d of the host. If that folder is empty and no agent is installed, install one", row.name)).command(format!("ls -l /etc/cni/net.d  # on {}", row.name));
     let evidence = Evidence::field(&object, "status.conditions[Ready]", &ready.message).at(ready.last_transition_time);
     let finding = Finding::new(Severity::Critical, object, summary, remedy).at([Place::node(&row.name)]);
     Some(finding.since(ready.last_transition_time).evidence([evidence]))
@@ -160,7 +162,7 @@ fn agent_down(set: &DaemonSet, row: &PodRow, pod: &Pod, now: Timestamp) -> Optio
     let (ns, name) = (&set.metadata.namespace, &set.metadata.name);
     let object = ObjectRef::pod(pod);
     let summary = say!("{} on node {} is not Ready: pods that start there get no network", name, row.node);
-    let remedy = Remedy::open(say!("read the log of {} and repair what it names", row.name));
+    let remedy = Remedy::open(say!("repair what keeps {} from getting Ready", row.name));
     // One that crashes is started again anyway.
     let remedy = match row.status.ends_with("CrashLoopBackOff") {
         true => remedy.later(
@@ -169,7 +171,6 @@ fn agent_down(set: &DaemonSet, row: &PodRow, pod: &Pod, now: Timestamp) -> Optio
         ),
         false => remedy.later("if it hangs and names no fault", &format!("kubectl -n {ns} delete pod {}", row.name)),
     };
-    let remedy = remedy.command(format!("kubectl -n {ns} logs {} --all-containers --tail=50", row.name));
     let said = Evidence::field(&object, "status.conditions[Ready]", &ready.message).at(since);
     let finding = Finding::warning(object, summary, remedy).at([Place::node(&row.node)]);
     Some(finding.since(since).evidence([Evidence::pod_row(row, ns), said]))

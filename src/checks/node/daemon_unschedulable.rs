@@ -104,7 +104,7 @@ struct Waiting<'s> {
     reason: Reason,
     /// Where the field that keeps it from the nodes is set.
     set_in: Option<Text>,
-    /// What cures it, before the commands that only look.
+    /// What cures it.
     commands: Vec<String>,
 }
 
@@ -135,9 +135,6 @@ fn finding(facts: &Facts<'_>, waiting: Waiting<'_>, named: &str, nodes: &[NodeRo
     let is_known = reason.field != "hostNetwork";
     let remedy = if is_known { Remedy::proved(fix) } else { Remedy::guided(fix) };
     let remedy = commands.into_iter().fold(remedy, Remedy::command);
-    let remedy = remedy.command(
-        "kubectl get nodes -o custom-columns=NAME:.metadata.name,UNSCHEDULABLE:.spec.unschedulable,TAINTS:.spec.taints",
-    );
     let gone = bound_to(pod).filter(|host| node_of(host, nodes).is_none());
     let gone = gone.map(|host| osd_without_node(facts, row, pod, host)).transpose()?.flatten();
     let (summary, remedy) = gone.unwrap_or((summary, remedy));

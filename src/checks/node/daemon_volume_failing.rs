@@ -134,9 +134,7 @@ fn finding(group: &[Waiting<'_>], class: Option<&StorageClass>) -> Option<Findin
             provider
         )
     };
-    let remedy = Remedy::guided(remedy)
-        .command(format!("kubectl -n {} describe pod {}", first.row.ns, first.row.name))
-        .command(format!("kubectl -n {} edit cephcluster", first.row.ns));
+    let remedy = Remedy::guided(remedy).command(format!("kubectl -n {} edit cephcluster", first.row.ns));
     let nodes = group.iter().filter(|it| !it.row.node.is_empty()).map(|it| Place::node(&it.row.node));
     Some(
         Finding::warning(object.clone(), summary, remedy)

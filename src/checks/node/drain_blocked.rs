@@ -5,8 +5,9 @@ use super::maintenance::{cordoned_at, in_maintenance};
 use super::{bound_to, daemon_of, rook_pods, taints, unplaced, unschedulable};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::ceph::patch_cluster;
 use crate::facts::tables::{NodeRow, PodRow};
-use crate::facts::{Facts, Gap, Settled, both};
+use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::lang::listed;
 use crate::objects::ceph::Status;
 use crate::objects::kube::{DisruptionBudget, Node, Pod};
@@ -72,6 +73,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // Without a budget that holds, nobody needs to know whom it would cover.
     let drained = suspects.iter().copied().filter(|row| row.is_cordoned() && !tight.is_empty());
     let there = facts.each(drained, |facts, row| pods_on(facts, &row.name))?;
+    let cluster = facts.cluster()?;
     let planned = in_maintenance(facts)?;
     let status = facts.ceph_status().settled()?.ok();
     let object = |row: &NodeRow| opened.seen.iter().find(|(seen, _)| seen.name == row.name).and_then(|(_, node)| *node);
@@ -88,7 +90,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let left: Vec<&PodRow> = carried.iter().copied().filter(|pod| is_running_osd(pod)).collect();
             let budgets = held_up(&carried, there, &tight);
             let closed = closed_on(facts, there, &tight).or(budgets.first().copied());
-            if let Some(finding) = status.and_then(|status| trimming(row, object(row), closed?, status, facts.now())) {
+            if let Some(finding) =
+                status.and_then(|status| trimming(cluster, row, object(row), closed?, status, facts.now()))
+            {
                 findings.push(finding);
                 continue;
             }
@@ -133,8 +137,7 @@ fn in_a_circle(
         row.name
     ))
     .command(format!("kubectl uncordon {}", row.name))
-    .later("instead, to go on with the drain", &format!("kubectl -n {ns} delete poddisruptionbudget {name}"))
-    .command(format!("kubectl -n {ns} get configmap rook-ceph-pdbstatemap -o yaml"));
+    .later("instead, to go on with the drain", &format!("kubectl -n {ns} delete poddisruptionbudget {name}"));
     let closed = ObjectRef::of::<DisruptionBudget>(&budget.metadata);
     let closed = Evidence::field(&closed, "spec.maxUnavailable", 0).at(budget.metadata.creation_timestamp);
     let cordon = Evidence::field(&object, "spec.unschedulable", "true").at(since);
@@ -151,12 +154,15 @@ fn is_whole(status: &Status) -> bool {
 /// A budget that stays closed though all OSDs are up and all data has its copies: Rook before 1.18.8 takes placement groups
 /// that only remove old snapshots for unhealthy.
 fn trimming(
+    cluster: &Cluster,
     row: &NodeRow,
     node: Option<&Node>,
     budget: &DisruptionBudget,
     status: &Status,
     now: Timestamp,
 ) -> Option<Finding> {
+    const TRIMMING_IS_HEALTHY: &str =
+        r#""disruptionManagement":{"pgHealthyRegex":"^active(\\+(clean|deep|scrubbing|snaptrim|snaptrim_wait))+$"}"#;
     let map = &status.osdmap;
     let is_up = map.num_osds > 0 && map.num_osds == map.num_up_osds;
     let trims = status.pgmap.pgs_by_state.iter().filter(|state| state.state_name.contains("snaptrim"));
@@ -174,13 +180,10 @@ fn trimming(
         row.name,
         name
     );
-    let ns = &budget.metadata.namespace;
     let remedy = Remedy::proved(say!(
         "upgrade Rook to 1.18.8 or later, which takes placement groups in snaptrim for healthy; until then set spec.disruptionManagement.pgHealthyRegex of the CephCluster in that way. Or wait until the trimming is over. Do not force the drain"
     ))
-    .command(format!(
-        r#"kubectl -n {ns} patch cephcluster {ns} --type merge -p '{{"spec":{{"disruptionManagement":{{"pgHealthyRegex":"^active(\\+(clean|deep|scrubbing|snaptrim|snaptrim_wait))+$"}}}}}}'"#
-    ));
+    .command(patch_cluster(cluster, TRIMMING_IS_HEALTHY));
     let closed = Evidence::field(&ObjectRef::of::<DisruptionBudget>(&budget.metadata), "status.disruptionsAllowed", 0);
     Some(
         Finding::warning(object, summary, remedy)
@@ -222,13 +225,12 @@ fn cordoned(
         Evidence::field(&budget, "status.disruptionsAllowed", "0: a drain waits for it")
     }));
     if let (true, Some(budget)) = (held.is_empty(), waiting.first()) {
-        let (ns, name) = (&budget.metadata.namespace, &budget.metadata.name);
+        let name = &budget.metadata.name;
         let long = since.is_some_and(|since| now.duration_since(since) >= STUCK);
         let severity = if long { Severity::Warning } else { Severity::Info };
         let summary = say!("drain of node {} waits for the PodDisruptionBudget {}", row.name, name);
         let remedy = Remedy::proved(say!("make Ceph healthy and the drain goes on by itself: the budget allows the next pod once the other monitors are in quorum and all placement groups are active+clean; do not force the drain and do not delete the budget"))
-            .later("if Ceph needs this node to get healthy, stop the drain, then", &format!("kubectl uncordon {}", row.name))
-            .command(format!("kubectl -n {ns} describe poddisruptionbudget {name}"));
+            .later("if Ceph needs this node to get healthy, stop the drain, then", &format!("kubectl uncordon {}", row.name));
         return Finding::new(severity, object, summary, remedy).at(at).since(since).evidence(said);
     }
     if held.is_empty() {

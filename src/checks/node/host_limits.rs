@@ -3,9 +3,10 @@ use std::collections::BTreeMap;
 use super::{daemon_of, restarted_lately, rook_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::known::cure_of;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, OPEN_AT_MOST};
-use crate::lang::Words;
+use crate::knowledge::{Failure, Step};
 use crate::say;
 
 check! {
@@ -35,35 +36,6 @@ check! {
     breaks: PodLives,
 }
 
-/// What a log says, what is short, and how to raise it on the host.
-struct Limit {
-    texts: &'static [&'static str],
-    name: &'static str,
-    what: Words,
-    command: &'static str,
-}
-
-const LIMITS: &[Limit] = &[
-    Limit {
-        texts: &["io_setup(2) failed with EAGAIN", "increasing /proc/sys/fs/aio-max-nr"],
-        name: "fs.aio-max-nr",
-        what: || say!("requests of asynchronous I/O (fs.aio-max-nr)"),
-        command: "echo 'fs.aio-max-nr = 1048576' | sudo tee /etc/sysctl.d/90-ceph-aio.conf && sudo sysctl --system",
-    },
-    Limit {
-        texts: &["Too many open files"],
-        name: "open-files",
-        what: || say!("open files"),
-        command: "sudo mkdir -p /etc/systemd/system/containerd.service.d && printf '[Service]\\nLimitNOFILE=1048576\\n' | sudo tee /etc/systemd/system/containerd.service.d/limits.conf && sudo systemctl daemon-reload && sudo systemctl restart containerd",
-    },
-    Limit {
-        texts: &["pthread_create failed"],
-        name: "threads",
-        what: || say!("threads or process ids"),
-        command: "sysctl kernel.pid_max kernel.threads-max; systemctl show containerd kubelet -p TasksMax",
-    },
-];
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let rook = rook_pods(facts)?;
     // Sorted so that those that do not run come first: only so many are opened.
@@ -76,7 +48,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for ((row, container), log) in &logs.seen {
         if let Some((limit, line)) = told(log) {
             let evidence = Evidence::log(&row.ns, &row.name, container, line);
-            found.entry((&row.node, limit.name)).or_default().push(Told { row, limit, evidence });
+            found.entry((&row.node, &limit.name)).or_default().push(Told { row, limit, evidence });
         }
     }
     let findings = found.into_iter().filter_map(|((node, _), told)| finding(node, told)).collect();
@@ -86,7 +58,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// A pod, and what its log says is short.
 struct Told<'s> {
     row: &'s PodRow,
-    limit: &'static Limit,
+    limit: &'static Failure,
     evidence: Evidence,
 }
 
@@ -114,23 +86,21 @@ fn log<'s>(facts: &Facts<'s>, row: &PodRow, container: &str) -> Result<&'s Log, 
     }
 }
 
-fn told(log: &Log) -> Option<(&'static Limit, &LogLine)> {
-    LIMITS.iter().find_map(|limit| Some((limit, log.last_of(limit.texts)?)))
+fn told(log: &Log) -> Option<(&'static Failure, &LogLine)> {
+    Step::HostLimit.failures().find_map(|limit| Some((limit, log.lines.iter().rfind(|line| limit.is_in(&line.text))?)))
 }
 
 fn finding(node: &str, told: Vec<Told<'_>>) -> Option<Finding> {
     let limit = told.first()?.limit;
     let object = ObjectRef::node(node);
     let pods: Vec<&str> = told.iter().map(|told| told.row.name.as_str()).collect();
-    let summary = say!("the host {} has no more {}: {} failed", node, (limit.what)(), pods.join(", "));
-    let remedy = Remedy::proved(say!("raise the limit on the host {}, then delete the pods that failed", node))
-        .command(limit.command)
-        .command(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}"));
+    let summary = say!("the host {} has no more {}: {} failed", node, limit.why(), pods.join(", "));
+    let remedy = Remedy { is_proved: true, ..cure_of(limit, &[("node".to_owned(), node.to_owned())].into()) };
     let severity = if told.iter().all(|told| told.row.is_well()) { Severity::Warning } else { Severity::Critical };
     let since = told.iter().filter_map(|told| told.evidence.at).min();
     Some(
         Finding::new(severity, object, summary, remedy)
-            .detail(limit.name)
+            .detail(&limit.name)
             .at([Place::node(node)])
             .at(told.iter().filter_map(|told| daemon_of(told.row)))
             .since(since)

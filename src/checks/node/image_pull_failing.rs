@@ -98,7 +98,6 @@ fn finding(facts: &Facts<'_>, image: &str, stuck: &[Stuck<'_>]) -> Result<Findin
         .unwrap_or_else(|| (say!("the kubelet does not say why"), say!("pull it by hand on the node to see why")));
     let mut objects = stuck.iter().map(|stuck| ObjectRef::pod(stuck.pod));
     let first = objects.next().unwrap_or_else(|| ObjectRef::node(""));
-    let describe = stuck.first().map(|it| format!("kubectl -n {} describe pod {}", it.row.ns, it.row.name));
     let summary = say!("image {} cannot be pulled: {}", image, why);
     let mut remedy = Remedy::guided(fix);
     match stuck.first().filter(|_| decoded.is_some_and(|failure| failure.name == MISNAMED)) {
@@ -108,8 +107,8 @@ fn finding(facts: &Facts<'_>, image: &str, stuck: &[Stuck<'_>]) -> Result<Findin
             cure_of(failure, &node.into_iter().collect()).commands
         })),
     }
-    if remedy.commands.is_empty() {
-        remedy.commands.extend(describe);
+    if let (None, Some(it)) = (decoded, stuck.first()) {
+        remedy.commands.push(format!("crictl pull {}  # on {}", crate::shell::quoted(image), it.row.node));
     }
     let places = stuck.iter().flat_map(|it| [Some(Place::node(&it.row.node)), daemon_of(it.row)]).flatten();
     Ok(Finding::critical(first, summary, remedy).also(objects).detail(image).at(places).evidence(evidence))

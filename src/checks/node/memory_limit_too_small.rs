@@ -14,6 +14,7 @@ use crate::objects::kube::{Container, ContainerStatus, DaemonSet, Pod, Terminate
 use crate::objects::rook::CephCluster;
 use crate::products::multus::DAEMON_SET;
 use crate::say;
+use crate::shell::quoted;
 
 check! {
     /// # What it looks at
@@ -179,8 +180,9 @@ fn oom(killed: &[Killed<'_>], setting: impl Fn(&Pod, &str) -> Option<Setting>) -
         more_memory(pod, &container.name)
     } else {
         let by_hand = || {
-            Remedy::guided(say!("raise its memory limit (for a Ceph daemon, in the CephCluster's resources); if it has none, the node lacks memory"))
-                .command(format!("kubectl -n {} describe pod {}", row.ns, row.name))
+            Remedy::guided(say!(
+                "raise its memory limit (for a Ceph daemon, in the CephCluster's resources); if it has none, the node lacks memory"
+            ))
         };
         let raised = bytes(&limit).map(|limit| raised(&container.name, limit));
         let setting = setting(pod, &container.name).zip(raised);
@@ -274,15 +276,25 @@ impl Setting {
         };
         let inner = format!(r#"{{"limits":{{"memory":"{limit}"}}}}"#);
         let patch = self.path.iter().rev().fold(inner, |inner, key| format!(r#"{{"{key}":{inner}}}"#));
-        let remedy = remedy
-            .command(format!(
-                "kubectl -n {} patch {} {} --type merge -p '{{\"spec\":{patch}}}'",
-                self.ns,
-                self.kind.kind.to_lowercase(),
-                self.name
-            ))
-            .command(format!("kubectl -n {} get pods -l {} -o wide", self.ns, self.label));
+        let remedy = remedy.command(format!(
+            "kubectl -n {} patch {} {} --type merge -p '{{\"spec\":{patch}}}'",
+            self.ns,
+            self.kind.kind.to_lowercase(),
+            self.name
+        ));
+        let remedy = if self.kind == kinds::FILESYSTEM { self.or_less_cache(remedy) } else { remedy };
         if self.is_mild { remedy.auto() } else { remedy }
+    }
+
+    /// An MDS takes more than its cache, at times twice as much, and Rook lets the cache grow with the limit.
+    fn or_less_cache(&self, remedy: Remedy) -> Remedy {
+        const QUARTER: &str = r#"{"spec":{"metadataServer":{"cacheMemoryLimitFactor":0.25}}}"#;
+        let summary = say!(
+            "{}. Rook gives the cache of an MDS half of the limit; if that is large already, lower its share with cacheMemoryLimitFactor instead (Rook 1.18.5 and later)",
+            remedy.summary
+        );
+        let patch = format!("kubectl -n {} patch cephfilesystem {} --type merge -p '{QUARTER}'", self.ns, self.name);
+        Remedy { summary, ..remedy }.later("or, for a smaller cache", &patch)
     }
 }
 
@@ -323,11 +335,13 @@ fn too_small(cluster: &CephCluster) -> impl Iterator<Item = Finding> {
         let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
         let summary =
             say!("memory limit of {} is {}, below the {} MiB that it needs to work", daemon, text(limit), minimum);
+        let patch =
+            serde_json::json!({"spec": {"resources": {daemon: {"limits": {"memory": format!("{minimum}Mi")}}}}});
         let remedy = Remedy::guided(say!(
             "raise spec.resources.{}.limits.memory; Rook then restarts these daemons one by one",
             daemon
         ))
-        .command(format!("kubectl -n {ns} edit cephcluster {name}"));
+        .command(format!("kubectl -n {ns} patch cephcluster {name} --type merge -p {}", quoted(&patch.to_string())));
         let evidence = Evidence::field(&object, format!("spec.resources.{daemon}.limits.memory"), text(limit));
         Some(Finding::warning(object, summary, remedy).detail(daemon).evidence([evidence]))
     })

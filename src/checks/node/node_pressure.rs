@@ -6,8 +6,9 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, both};
-use crate::lang::{Words, listed};
-use crate::objects::kube::{Condition, Event, Node};
+use crate::knowledge::{Step, commands};
+use crate::lang::listed;
+use crate::objects::kube::{Event, Node};
 use crate::say;
 
 check! {
@@ -35,25 +36,6 @@ check! {
     needs: [PressureEvents, MonPods, MgrPods, OsdPods, PreparePods, MdsPods, RgwPods, GatewayPods, CsiPods, Objects],
     breaks: NodeRoom,
 }
-
-/// Each condition, what is short, and what would help.
-const PRESSURES: &[(&str, Words, Words)] = &[
-    (
-        "MemoryPressure",
-        || say!("memory"),
-        || say!("find what uses the memory (`kubectl top pods -A`); limit or move that pod"),
-    ),
-    (
-        "DiskPressure",
-        || say!("disk"),
-        || say!("delete old logs and unused images on the node, but nothing below the cluster's dataDirHostPath"),
-    ),
-    (
-        "PIDPressure",
-        || say!("process ids"),
-        || say!("find the pod that makes so many processes, or raise the kubelet's and the host's limit"),
-    ),
-];
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (events, rook) = both(facts.pressure_events(), rook_pods(facts))?;
@@ -120,42 +102,17 @@ impl Eater<'_> {
             "delete the pods of {} on the nodes that fill up: this deletes their files. Then stop the growth: switch the workload off if nobody needs it (rook-discover: ROOK_ENABLE_DISCOVERY_DAEMON=false), let it write to a volume, or give it a limit for ephemeral-storage",
             workload
         ))
-        .command(format!("kubectl -n {ns} get pods -o wide | grep {workload}"))
         .command(format!("kubectl -n {ns} delete pod {pod}"));
         Finding { summary, remedy, ..finding }.evidence([Evidence::event(self.event)])
     }
 }
 
-/// With the commands that help a node under this pressure.
-fn relieved(remedy: Remedy, pressure: &str, node: &str) -> Remedy {
-    match pressure {
-        "DiskPressure" => remedy
-            .later("if images can be pulled again", &format!("crictl rmi --prune  # on {node}"))
-            .later(
-                "if the old journal is not needed",
-                &format!("journalctl --rotate && journalctl --vacuum-size=500M  # on {node}"),
-            )
-            .command(format!("df -h /var/lib/kubelet /var/log  # on {node}")),
-        "MemoryPressure" => remedy
-            .later(
-                "for the application that takes it",
-                "kubectl -n <namespace> set resources deployment <name> --limits=memory=<size>",
-            )
-            .command("kubectl top pods -A --sort-by=memory"),
-        _ => remedy
-            .later("for the pod that makes them", "kubectl -n <namespace> delete pod <pod>")
-            .command(format!("ps -eo nlwp,cgroup:200 --sort=-nlwp | head  # on {node}")),
-    }
-}
-
 fn finding(name: &str, node: &Node, evicted: &[&PodRow], carries: bool) -> Option<Finding> {
     let object = ObjectRef::node(name);
-    let under = |condition: &&Condition| {
-        condition.status == "True" && PRESSURES.iter().any(|(kind, ..)| *kind == condition.kind)
-    };
-    let pressures: Vec<&Condition> = node.status.conditions.iter().filter(under).collect();
-    let known = pressures.iter().filter_map(|it| PRESSURES.iter().find(|(kind, ..)| *kind == it.kind));
-    let short = listed(known.clone().map(|(_, what, _)| what()));
+    let under = node.status.conditions.iter().filter(|condition| condition.status == "True");
+    let (pressures, known): (Vec<_>, Vec<_>) =
+        under.filter_map(|it| Some((it, Step::NodeRoom.failure(&it.kind)?))).unzip();
+    let short = listed(known.iter().map(|pressure| pressure.why()));
     let (severity, summary) = match (pressures.is_empty(), evicted.len()) {
         (true, 0) => return None,
         (true, count) => (Severity::Info, say!("node {} evicted {} pods of Rook, and is well again", name, count)),
@@ -165,9 +122,10 @@ fn finding(name: &str, node: &Node, evicted: &[&PodRow], carries: bool) -> Optio
             (Severity::Critical, say!("node {} is short of {} and has evicted {} pods of Rook", name, short, count))
         }
     };
-    let fix = known.clone().map(|(.., fix)| fix()).next();
-    let fix = fix.unwrap_or_else(|| say!("delete what is left of the evicted pods"));
-    let mut remedy = pressures.iter().fold(Remedy::proved(fix), |remedy, it| relieved(remedy, &it.kind, name));
+    let fix = known.first().map_or_else(|| say!("delete what is left of the evicted pods"), |pressure| pressure.cure());
+    let words = [("node".to_owned(), name.to_owned())].into();
+    let relief = known.iter().flat_map(|pressure| commands(&pressure.run, &words));
+    let mut remedy = relief.fold(Remedy::proved(fix), Remedy::command);
     let namespaces: BTreeSet<&str> = evicted.iter().map(|row| row.ns.as_str()).collect();
     for ns in namespaces {
         remedy = remedy

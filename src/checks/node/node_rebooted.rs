@@ -85,9 +85,7 @@ fn cold_start(boots: &BTreeMap<String, Boot>) -> Finding {
         say!("every node has just booted ({}) and the monitors have no quorum yet: a cold start", names.join(", "));
     let remedy = Remedy::advice(say!(
         "wait and look again in two minutes: the monitors form the quorum as soon as their nodes' network is up, then mgr, OSDs and MDS follow; do not restore the quorum by hand, delete monitors or change the monmap"
-    ))
-    .command("kubectl get nodes")
-    .command("kubectl get pods -A -o wide | grep -v Running");
+    ));
     // What is said of one boot knows less, and lacks the warning.
     let remedy = Remedy { is_proved: true, ..remedy };
     Finding::critical(first, summary, remedy)

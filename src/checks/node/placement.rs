@@ -25,9 +25,7 @@ const ALWAYS: &[&str] = &[
 /// None if the node takes pods of this template.
 pub(crate) fn barred<'n>(node: &'n Node, template: &PodSpec) -> Option<Barred<'n>> {
     let tolerated = |taint: &Taint| {
-        ALWAYS.contains(&taint.key.as_str())
-            || taint.effect == "PreferNoSchedule"
-            || template.tolerations.iter().any(|it| it.covers(taint))
+        ALWAYS.contains(&taint.key.as_str()) || super::taints::is_tolerated(taint, &template.tolerations)
     };
     let taints: Vec<&Taint> = node.spec.taints.iter().filter(|taint| !tolerated(taint)).collect();
     if !taints.is_empty() {

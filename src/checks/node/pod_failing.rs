@@ -73,8 +73,7 @@ fn finding(rows: Vec<&PodRow>) -> Option<Finding> {
         1 => say!("{} fails: {}", first.name, first.status),
         count => say!("{} and {} pods like it fail: {}", first.name, count - 1, first.status),
     };
-    let remedy = Remedy::open(say!("see what its status, its events and its log say, and repair that"))
-        .command(format!("kubectl -n {} describe pod {}", first.ns, first.name));
+    let remedy = Remedy::open(say!("repair what is quoted of it; the pod then starts by itself"));
     let nodes = rows.iter().filter(|row| !row.node.is_empty()).map(|row| Place::node(&row.node));
     let objects = rows.iter().map(|row| ObjectRef::new(kinds::POD, &row.ns, &row.name));
     Some(

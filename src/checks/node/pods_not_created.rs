@@ -107,7 +107,7 @@ fn pods_of(facts: &Facts<'_>, event: &Event) -> Result<Option<(i32, i32)>, Gap> 
 fn finding(facts: &Facts<'_>, refused: &[Refused<'_>]) -> Option<Finding> {
     let (first, others) = refused.split_first()?;
     let Refused { event, owner, have, want } = first;
-    let (ns, failure) = (&owner.namespace, Step::PodCreation.failure(&event.message));
+    let failure = Step::PodCreation.failure(&event.message);
     let why = failure.map_or_else(|| say!("the API server refuses its pods"), |failure| failure.why());
     let summary = match others.len() {
         0 => say!("{} {} has {} of {} pods: {}", owner.kind, owner.name, have, want, why),
@@ -117,8 +117,7 @@ fn finding(facts: &Facts<'_>, refused: &[Refused<'_>]) -> Option<Finding> {
         }
     };
     let remedy = failure
-        .map_or_else(|| Remedy::guided(say!("repair what the event names")), |it| cure_of(it, &named_by(facts, owner)))
-        .command(format!("kubectl -n {ns} get events --field-selector reason=FailedCreate --sort-by=.lastTimestamp"));
+        .map_or_else(|| Remedy::guided(say!("repair what the event names")), |it| cure_of(it, &named_by(facts, owner)));
     let outage = refused.iter().any(Refused::is_outage);
     let severity = if outage { Severity::Critical } else { Severity::Warning };
     let finding = Finding::new(severity, owner.clone(), summary, remedy)

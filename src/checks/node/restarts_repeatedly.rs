@@ -42,7 +42,6 @@ check! {
 /// Fewer are the starts of a cluster, of a node, or of a release.
 const OFTEN: u32 = 5;
 const LATELY: SignedDuration = SignedDuration::from_hours(2);
-const PROBE: &str = "Liveness probe failed";
 /// Pods that are named.
 const NAMED: usize = 4;
 
@@ -61,7 +60,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_shot = |row: &PodRow| shot.iter().any(|(names, _)| names.contains(&row.name.as_str()));
     let mut alike: BTreeMap<(&str, &str, &str, bool), Vec<Restless<'_>>> = BTreeMap::new();
     for (row, (pod, events)) in opened.seen.iter().filter(|(row, _)| !is_shot(row)) {
-        let probe = events.iter().find(|event| event.message.contains(PROBE));
+        let probe = events.iter().find(|event| event.message.contains(super::probes::LIVENESS));
         // An end of the operator that is not long ago is told by OPR002.
         let is_told = |end: &Terminated| row.name.starts_with(OPERATOR) && !older(facts, end.finished_at, RECENT);
         let ends = pod.statuses().filter_map(|status| Some((status, last_run(facts, status)?)));
@@ -115,16 +114,13 @@ impl<'s> Restless<'s> {
     }
 
     fn remedy(&self, cluster: &Cluster) -> Remedy {
-        let Self { row, status, .. } = self;
         if self.probe.is_none() {
-            return Remedy::guided(say!("see in the log of its last run why it ended"))
-                .command(format!("kubectl -n {} logs {} -c {} --previous --tail=50", row.ns, row.name, status.name));
+            return Remedy::guided(say!("repair what ended its last run, as far as its quoted last words tell"));
         }
         let Some((kind, name, path)) = self.switch(cluster) else {
             return Remedy::guided(say!(
                 "raise its CPU limit or lower its node's load, so that it answers in time; or raise timeoutSeconds of the probe"
-            ))
-            .command(format!("kubectl -n {} describe pod {}", row.ns, row.name));
+            ));
         };
         let setting = format!("spec.{}.disabled", path.join("."));
         let remedy = if kind == "cephfilesystem" {

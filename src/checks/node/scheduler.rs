@@ -30,7 +30,10 @@ pub(super) fn decode(words: &str, any_node: bool) -> Reason {
     match found().find(|failure| any_node || failure.name != SELECTOR).or_else(|| found().next()) {
         Some(failure) => Reason { why: failure.why(), fix: failure.cure(), field: &failure.setting },
         None => {
-            let (why, fix) = (say!("the scheduler finds no node"), say!("read the scheduler's words"));
+            let (why, fix) = (
+                say!("the scheduler finds no node"),
+                say!("give the pod a node that has what the scheduler misses, as quoted"),
+            );
             Reason { why, fix, field: "" }
         }
     }

@@ -67,9 +67,9 @@ fn finding(row: &PodRow, pod: &Pod, served: usize) -> Finding {
         row.node,
         served
     );
-    let remedy = Remedy::open(say!("repair what its log names, then delete the pod so that it starts again"))
-        .command(format!("kubectl -n {} logs {} --tail=30", row.ns, row.name))
-        .command(format!("kubectl -n {} delete pod {}", row.ns, row.name));
+    let remedy =
+        Remedy::open(say!("repair what keeps it from getting Ready, then delete the pod so that it starts again"))
+            .command(format!("kubectl -n {} delete pod {}", row.ns, row.name));
     Finding::warning(object, summary, remedy)
         .at([Place::node(&row.node)])
         .since(pod.unready_since())

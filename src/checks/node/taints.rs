@@ -21,14 +21,9 @@ pub(crate) fn named<'w>(facts: &Facts<'_>, pod: &Pod, words: &'w str) -> Result<
     Ok(taints.into_iter().fold(words.to_owned(), |words, taint| words + &taint).into())
 }
 
-/// As the scheduler judges it; a taint that only prefers other nodes keeps no pod off.
-fn is_tolerated(taint: &Taint, tolerations: &[Toleration]) -> bool {
-    let bears = |it: &Toleration| {
-        let key = it.key == taint.key || (it.key.is_empty() && it.operator == "Exists");
-        let value = it.operator == "Exists" || it.value == taint.value;
-        key && value && (it.effect.is_empty() || it.effect == taint.effect)
-    };
-    taint.effect == "PreferNoSchedule" || tolerations.iter().any(bears)
+/// A taint that only prefers other nodes keeps no pod off.
+pub(super) fn is_tolerated(taint: &Taint, tolerations: &[Toleration]) -> bool {
+    taint.effect == "PreferNoSchedule" || tolerations.iter().any(|it| it.covers(taint))
 }
 
 #[cfg(test)]

@@ -154,10 +154,6 @@ fn finding(facts: &Facts<'_>, object: ObjectRef, meta: &Meta, why: Text, evidenc
         format!("kubectl rook-ceph --operator-namespace {home} -n {ns} restore-deleted {kind}s {}", object.name);
     let summary = say!("{} {} has been in deletion for {}: {}", object.kind, object.name, age, why);
     let remedy = Remedy::proved(say!("if the deletion was meant, delete what it waits for (volumes and buckets first: this destroys data); if it was a mistake, touch nothing and follow Rook's \"Restoring CRDs After Deletion\""))
-        .command(format!(
-            "kubectl -n {} get cephblockpool,cephfilesystem,cephfilesystemsubvolumegroup,cephobjectstore,cephobjectstoreuser,cephclient",
-            object.namespace
-        ))
         .later("if it was a mistake, with the plugin rook-ceph", &restore);
     let stamp =
         Evidence::field(&object, "metadata.deletionTimestamp", since.map_or_else(String::new, |at| at.to_string()));

@@ -91,7 +91,6 @@ fn finding(facts: &Facts<'_>, job: &str, pod: &Pod) -> Finding {
         say!("the job that asks the image for its Ceph version is not done after {}: {}", age, why)
     };
     let remedy = Remedy::open(say!("repair the reason; then delete the job, and the operator makes a new one"))
-        .command(format!("kubectl -n {ns} describe pod {}", pod.metadata.name))
         .command(format!("kubectl -n {ns} delete job {job}"));
     let node = Some(&pod.spec.node_name).filter(|node| !node.is_empty()).map(Place::node);
     Finding::warning(ObjectRef::new(kinds::JOB, ns, job), summary, remedy)

@@ -77,8 +77,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         times,
         innermost(&knowledge::first_complaints(&last.text))
     );
-    let remedy = Remedy::open(say!("repair what the end of the error names; the operator tries again by itself"))
-        .command(format!("kubectl -n {ns} logs deploy/{OPERATOR} --since=1h"));
+    let remedy = Remedy::open(say!("repair what the end of the error names; the operator tries again by itself"));
     let quoted = rows.iter().take(3).filter_map(|row| row.last());
     let finding = Finding::warning(operator_object(facts)?, summary, remedy)
         .since(rows.first().and_then(|row| row.first()).and_then(|line| line.at))

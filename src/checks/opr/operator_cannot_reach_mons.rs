@@ -4,6 +4,7 @@ use super::{OPERATOR, operator_log, operator_object, operator_pod};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::mon::{EXTERNAL, list, mons};
+use crate::checks::node::SERVICE_PROXIES;
 use crate::checks::node::service_proxy_down::restart_proxy;
 use crate::facts::{Facts, Gap, Log, LogLine, Settled, both};
 use crate::objects::rook::CephCluster;
@@ -36,7 +37,7 @@ check! {
     /// Rook: Troubleshooting/ceph-common-issues, "Operator fails to reach mons"; pkg/operator/ceph/cluster/cephstatus.go;
     /// Storage-Configuration/Advanced/cephx, "Fixing cluster unavailability with allowedCiphers".
     "OPR003" "operator-cannot-reach-mons" Opr,
-    needs: [Discovery, CephClusters, MonPods, OperatorPods, Logs],
+    needs: [Discovery, CephClusters, MonPods, OperatorPods, PodTables, Logs],
     shows: OperatorReachesMons,
 }
 
@@ -88,20 +89,21 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     } else {
         finding(facts, &running)?
     };
-    Ok(Answered::judged(vec![finding.evidence(evidence)]))
+    let evidence = [evidence, finding.evidence].concat();
+    Ok(Answered::judged(vec![Finding { evidence, ..finding }]))
 }
 
 fn finding(facts: &Facts<'_>, running: &[&str]) -> Result<Finding, Gap> {
     let object = operator_object(facts)?;
     let names = list(running.iter().copied());
     let summary = say!("the operator cannot reach the monitors, though pods of them run ({})", names);
-    let remedy = Remedy::guided(say!("if the quorum is lost, repair that first. Otherwise ask a monitor's address from the operator's pod: it must answer `ceph v2`. If not, check pod network, NetworkPolicy, Service proxy and routes of the storage network"))
-        .command(format!("kubectl -n {} get svc -l app=rook-ceph-mon", facts.cluster()?.ns))
-        .command(format!("kubectl -n {} logs deploy/{OPERATOR} --tail=20", object.namespace));
+    let remedy = Remedy::guided(say!("if the quorum is lost, repair that first. Otherwise ask a monitor's address from the operator's pod: it must answer `ceph v2`. If not, check pod network, NetworkPolicy, Service proxy and routes of the storage network")).later("with the address of a monitor", &format!("kubectl -n {} exec deploy/{OPERATOR} -- curl -s -m 3 --output - telnet://<address>:3300", object.namespace));
     // Where the pod runs is only for the link to a node's fault.
     let node = operator_pod(facts).settled()?.unwrap_or(None).map(|pod| pod.node.as_str());
     let node = node.filter(|node| !node.is_empty());
-    let remedy = node.iter().fold(remedy, |remedy, node| {
+    let proxies = facts.pods_where("kube-system", SERVICE_PROXIES).settled()?.unwrap_or_default();
+    let has_proxy = |node: &&&str| proxies.iter().any(|row| row.node == **node && row.name.starts_with("kube-proxy-"));
+    let remedy = node.iter().filter(has_proxy).fold(remedy, |remedy, node| {
         remedy.later("if the pod of a monitor answers and its Service does not", &restart_proxy(node))
     });
     Ok(Finding::critical(object, summary, remedy).at(node.map(Place::node)))
@@ -116,10 +118,13 @@ fn refused(object: ObjectRef, cluster: &CephCluster) -> Finding {
     };
     let summary = say!("the monitors answer the operator and refuse its key");
     let remedy = Remedy::proved(say!("if allowedCiphers of the CephCluster leaves out aes, allow aes and aes256k again with daemon.keyType aes; once every monitor runs with --mon-auth-emergency-allowed-ciphers take keyType back"))
-        .command(format!("kubectl -n {ns} get cephcluster {name} -o jsonpath='{{.spec.security.cephx}}{{\"\\n\"}}{{.status.cephx}}'"))
         .later("if allowedCiphers leaves out aes", &patch(r#""allowedCiphers":["aes","aes256k"],"daemon":{"keyType":"aes"}"#))
         .later("when every monitor runs with that flag", &patch(r#""daemon":{"keyType":null}"#));
-    Finding::critical(object, summary, remedy).also([ObjectRef::of::<CephCluster>(&cluster.metadata)])
+    let own = ObjectRef::of::<CephCluster>(&cluster.metadata);
+    let allowed = cluster.spec.all.pointer("/security/cephx/allowedCiphers");
+    let allowed = allowed.map_or_else(|| "not set".to_owned(), ToString::to_string);
+    let allowed = Evidence::field(&own, "spec.security.cephx.allowedCiphers", allowed);
+    Finding::critical(object, summary, remedy).also([own]).evidence([allowed])
 }
 
 /// What the operator wrote into the CephCluster when `ceph status` failed. An operator that only just starts says so.

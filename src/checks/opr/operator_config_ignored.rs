@@ -4,6 +4,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::{ConfigMap, Deployment};
 use crate::say;
+use crate::shell::quoted;
 
 check! {
     /// # What it looks at
@@ -60,10 +61,10 @@ fn misplaced(map: &ConfigMap, home: &str) -> Finding {
     let summary =
         say!("the operator in {} does not read its settings from {}: {} have no effect", home, ns, keys.join(", "));
     let remedy = Remedy::guided(say!("move the settings into the ConfigMap in {}, then delete this one", home))
-        .command(format!("kubectl -n {ns} get cm {OPERATOR_CONFIG} -o yaml"))
         .command(format!("kubectl -n {home} edit cm {OPERATOR_CONFIG}"));
-    let evidence = Evidence::field(&object, "metadata.namespace", ns);
-    Finding::warning(object, summary, remedy).evidence([evidence])
+    let place = Evidence::field(&object, "metadata.namespace", ns);
+    let settings = map.data.iter().take(8).map(|(key, value)| Evidence::field(&object, format!("data.{key}"), value));
+    Finding::warning(object.clone(), summary, remedy).evidence([place]).evidence(settings)
 }
 
 fn absent(home: &str) -> Finding {
@@ -87,10 +88,14 @@ fn overridden(map: &ConfigMap, operator: &Deployment) -> Option<Finding> {
         })
         .collect();
     let first = lost.first()?;
+    let unset: Vec<String> =
+        lost.iter().filter_map(|it| Some(quoted(&format!("{}-", it.split_once('=')?.0)))).collect();
     let object = ObjectRef::of::<Deployment>(&operator.metadata);
     let summary = say!("the ConfigMap overrides {} variables of the operator's Deployment: {}", lost.len(), first);
-    let remedy = Remedy::advice(say!("keep each setting in the ConfigMap only"))
-        .command(format!("kubectl -n {} set env deploy/{OPERATOR} --list", operator.metadata.namespace));
+    let remedy = Remedy::advice(say!("keep each setting in the ConfigMap only")).later(
+        "this restarts the operator",
+        &format!("kubectl -n {} set env deploy/{OPERATOR} {}", operator.metadata.namespace, unset.join(" ")),
+    );
     let evidence: Vec<Evidence> =
         lost.iter().take(8).map(|it| Evidence::field(&object, "spec.template.spec.containers[].env", it)).collect();
     Some(Finding::info(object, summary, remedy).detail("overridden").evidence(evidence))
@@ -105,11 +110,7 @@ fn retired(map: &ConfigMap, operator: &Deployment) -> Option<Finding> {
     let object = ObjectRef::of::<ConfigMap>(&map.metadata);
     let summary = say!("{} leftover CSI settings have had no effect since Rook 1.20: {} and others", keys.len(), first);
     let remedy =
-        Remedy::advice(say!("see that OperatorConfig and Drivers of csi.ceph.io say the same, then delete these keys"))
-            .command(format!(
-                "kubectl -n {} get operatorconfigs.csi.ceph.io,drivers.csi.ceph.io -o yaml",
-                map.metadata.namespace
-            ));
+        Remedy::advice(say!("see that OperatorConfig and Drivers of csi.ceph.io say the same, then delete these keys"));
     let listed = keys.iter().take(12).copied().collect::<Vec<_>>().join(", ");
     let evidence = Evidence::field(&object, "data", listed);
     Some(Finding::info(object, summary, remedy).detail("retired").evidence([evidence]))

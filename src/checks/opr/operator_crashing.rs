@@ -1,5 +1,6 @@
 use jiff::SignedDuration;
 
+use super::failures::innermost;
 use super::{OPERATOR, older, operator_object, operator_pod};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
@@ -100,10 +101,10 @@ fn finding(
     } else if let Some(failure) = words.and_then(|line| Step::OperatorStart.failure(&line.text)) {
         (failure.why(), cure_of(failure, &named_by(facts, &object)), failure.lacks.as_deref())
     } else {
-        (say!("its last log lines say why"), Remedy::guided(say!("repair what its last log lines name")), None)
+        let why = words.map_or_else(|| say!("its last words are not known"), |line| say!("{}", innermost(&line.text)));
+        (why, Remedy::guided(say!("repair what its last log lines name")), None)
     };
     let summary = say!("the operator crashes ({} restarts): {}", status.restart_count, why);
-    let remedy = remedy.command(format!("kubectl -n {ns} logs deploy/{OPERATOR} --previous --tail=50"));
     let excerpt = match end {
         Some(end) => format!("exit code {}, reason {}, {} restarts", end.exit_code, end.reason, status.restart_count),
         None => format!("{}, {} restarts", status.waiting_reason(), status.restart_count),

@@ -58,10 +58,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let pods = facts.operator_pods().settled()?.unwrap_or(&[]);
     let ns = &operator.metadata.namespace;
     let summary = say!("the operator has had no Ready pod for {}", since.map_or(String::new(), |at| ago(facts, at)));
-    let remedy =
-        Remedy::open(say!("find out why its pod is not Ready; until then nothing in the cluster heals or changes"))
-            .command(format!("kubectl -n {ns} describe pod -l app={OPERATOR}"))
-            .command(format!("kubectl -n {ns} logs deploy/{OPERATOR} --previous --tail=50"));
+    let remedy = Remedy::open(say!(
+        "repair what keeps its pod from getting Ready; until then nothing in the cluster heals or changes"
+    ));
     let conditions = available.map(|it| Evidence::field(&object, "status.conditions[Available]", &it.message));
     let finding = Finding::warning(object, summary, remedy)
         .since(since)
@@ -95,9 +94,11 @@ fn scaled_down(facts: &Facts<'_>, operator: &Deployment, object: ObjectRef) -> R
     let summary = say!("the operator is scaled to 0 (by {})", by);
     let ns = &object.namespace;
     let remedy = Remedy::guided(say!("ask first whether a restore of quorum, the removal of an OSD or planned maintenance is going on; if not, scale it up. A daemon that is scaled to 0 or replaced by a *-maintenance Deployment is a sign of such work"))
-        .command(format!("kubectl -n {} get deploy -l 'app in (rook-ceph-mon,rook-ceph-osd)'", facts.cluster()?.ns))
         .command(format!("kubectl -n {ns} scale deploy {OPERATOR} --replicas=1"))
         .command(format!("kubectl -n {ns} rollout status deploy/{OPERATOR} --timeout=5m"));
     let evidence = Evidence::field(&object, "spec.replicas", format!("0, written by {}", by.english())).at(when);
-    Ok(Finding::warning(object, summary, remedy).since(when).lacks(Some(&[])).evidence([evidence]))
+    let mons = facts.mon_deployments().settled()?.unwrap_or_default();
+    let stopped = mons.iter().filter(|mon| mon.spec.replicas == Some(0));
+    let stopped = stopped.map(|mon| Evidence::field(&ObjectRef::of::<Deployment>(&mon.metadata), "spec.replicas", 0));
+    Ok(Finding::warning(object, summary, remedy).since(when).lacks(Some(&[])).evidence([evidence]).evidence(stopped))
 }

@@ -115,9 +115,6 @@ fn told(object: ObjectRef, error: &str) -> Finding {
         None => (say!("{}", innermost(&first_complaints(error))), say!("repair what the end of the error names")),
     };
     let summary = say!("the operator cannot reconcile {} {}: {}", object.kind, object.name, meaning);
-    let remedy = Remedy::open(say!("{}; the operator tries again by itself", cure)).command(format!(
-        "kubectl -n {} get events --field-selector reason=ReconcileFailed --sort-by=.metadata.creationTimestamp",
-        object.namespace
-    ));
+    let remedy = Remedy::open(say!("{}; the operator tries again by itself", cure));
     Finding::warning(object, summary, remedy)
 }

@@ -88,7 +88,6 @@ fn crowded(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Resu
     let remedy = Remedy::proved(say!(
         "delete the surplus CephCluster, the one without daemons of its own: the Secret rook-ceph-mon names the other as its owner. A second cluster needs a namespace of its own"
     ))
-    .command(format!("kubectl -n {ns} get cephclusters"))
     .command(format!("kubectl -n {ns} get secret rook-ceph-mon -o jsonpath='{{.metadata.ownerReferences}}'"));
     let made = here.iter().map(|it| {
         let one = ObjectRef::of::<CephCluster>(&it.metadata);
@@ -124,8 +123,6 @@ fn stuck(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Result
     } else {
         say!("the operator has been stuck at \"{}\" for {}: no progress in its log", stage.message, age)
     };
-    let last = log.and_then(|(pod, log)| Some((pod, log.lines.last()?)));
-    let last = last.map(|(pod, line)| Evidence::log(&pod.ns, &pod.name, OPERATOR, line));
     let mut finding = finding(facts, object, summary)?.since(Some(since));
     if for_jobs {
         finding.remedy.summary = say!(
@@ -136,7 +133,13 @@ fn stuck(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Result
     // A prepare job that does not start is what it waits for.
     let prepares = if stage.message.contains("OSD") { facts.prepare_pods()? } else { &[] };
     let held = prepares.iter().filter(|pod| pod.is_starting()).map(|pod| ObjectRef::pod_row(pod, &pod.ns, ""));
-    Ok(Some(finding.evidence([evidence]).evidence(last).waits_for(held)))
+    Ok(Some(finding.evidence([evidence]).evidence(last_line(facts)?).waits_for(held)))
+}
+
+/// What the operator said last. The finding stands without it.
+fn last_line(facts: &Facts<'_>) -> Result<Option<Evidence>, Gap> {
+    let Ok(Some((pod, log))) = operator_log(facts).settled()? else { return Ok(None) };
+    Ok(log.lines.last().map(|line| Evidence::log(&pod.ns, &pod.name, OPERATOR, line)))
 }
 
 /// Whether there are prepare jobs, and none is under way.
@@ -177,7 +180,7 @@ fn behind(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Resul
     let summary =
         say!("generation {} of the CephCluster is not reconciled: the operator stands at {}", wanted, observed);
     let evidence = Evidence::field(object, "status.observedGeneration", observed).at(changed);
-    Ok(Some(finding(facts, object, summary)?.since(changed).evidence([evidence])))
+    Ok(Some(finding(facts, object, summary)?.since(changed).evidence([evidence]).evidence(last_line(facts)?)))
 }
 
 /// The operator renews `lastChecked` by a timer, whatever else it does.
@@ -194,7 +197,7 @@ fn unseen(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Resul
         ago(facts, checked)
     );
     let evidence = Evidence::field(object, "status.ceph.lastChecked", text).at(Some(checked));
-    Ok(Some(finding(facts, object, summary)?.since(Some(checked)).evidence([evidence])))
+    Ok(Some(finding(facts, object, summary)?.since(Some(checked)).evidence([evidence]).evidence(last_line(facts)?)))
 }
 
 /// The interval of a health check, a minute if none is set; none if it cannot be read.
@@ -204,8 +207,9 @@ fn interval(timer: &HealthTimer) -> Option<SignedDuration> {
 
 fn finding(facts: &Facts<'_>, object: &ObjectRef, summary: crate::check::Text) -> Result<Finding, Gap> {
     let ns = &facts.cluster()?.operator_ns;
-    let remedy = Remedy::guided(say!("see at the end of the operator's log what it waits for, and repair that; if it names nothing and the quorum holds, restart the operator (not while the quorum is lost)"))
-        .command(format!("kubectl -n {ns} logs deploy/{OPERATOR} --tail=40"));
+    let remedy = Remedy::guided(say!(
+        "repair what its quoted last words wait for; if they name nothing and the quorum holds, restart the operator (not while the quorum is lost)"
+    ));
     // Without a quorum a new operator only waits again, and forgets its timers.
     let holds = facts.ceph_status().settled()?.is_ok_and(|status| !status.quorum_names.is_empty());
     let remedy = if holds {

@@ -48,8 +48,7 @@ pub(super) fn stuck(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<F
                 "find the kind that cannot be listed: a CustomResourceDefinition whose conversion webhook is gone, or an APIService without its Service. One such kind stops the garbage collector for the whole cluster. Removing the finalizer by hand helps only until the next reconcile"
             ))
             .command("kubectl get apiservices | grep False")
-            .command("kubectl get crd -o jsonpath='{range .items[?(@.spec.conversion.strategy==\"Webhook\")]}{.metadata.name} {.spec.conversion.webhook.clientConfig.service.namespace}/{.spec.conversion.webhook.clientConfig.service.name}{\"\\n\"}{end}'")
-            .command("kubectl -n kube-system logs -l component=kube-controller-manager --tail=200 | grep -i -e garbage -e 'failed to list'");
+            .command("kubectl get crd -o jsonpath='{range .items[?(@.spec.conversion.strategy==\"Webhook\")]}{.metadata.name} {.spec.conversion.webhook.clientConfig.service.namespace}/{.spec.conversion.webhook.clientConfig.service.name}{\"\\n\"}{end}'");
             Finding::warning(object, summary, remedy)
         }
         None => {
@@ -63,7 +62,7 @@ pub(super) fn stuck(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<F
                 "bring back the controller that owns the finalizer {}: the deletion then goes on. Only if it is gone for good, remove the finalizer by hand",
                 finalizer
             ))
-            .command(format!("kubectl -n {} get {} {} -o yaml", meta.namespace, kind.plural, meta.name));
+            .later("if it is gone for good", &format!(r#"kubectl -n {} patch {} {} --type json -p '[{{"op":"remove","path":"/metadata/finalizers/0"}}]'"#, meta.namespace, kind.plural, meta.name));
             Finding::warning(object, summary, remedy)
         }
     };

@@ -5,4 +5,4 @@ happens:
 patch:
   - {path: namespaces/kube-system/core/pods.yaml, name: kube-proxy-gxp5d, set: {/spec/nodeName: birch-w1}}
 expect:
-  finds: [{code: NODE014, id: NODE014/Pod/kube-system/kube-proxy@birch-w1, severity: warning, says: ["not Ready on birch-w1", CrashLoopBackOff, "kubectl -n kube-system logs kube-proxy-gxp5d"]}]
+  finds: [{code: NODE014, id: NODE014/Pod/kube-system/kube-proxy@birch-w1, severity: warning, says: ["not Ready on birch-w1", CrashLoopBackOff, "kubectl -n kube-system delete pod kube-proxy-gxp5d"]}]
