@@ -15,6 +15,7 @@ use std::collections::BTreeSet;
 
 use jiff::{SignedDuration, Timestamp};
 
+use crate::check::{Evidence, ObjectRef};
 use crate::facts::tables::DeploymentRow;
 use crate::objects::kube::condition;
 use crate::objects::rook::CephCluster;
@@ -64,6 +65,17 @@ pub(crate) fn release(text: &str) -> Option<Release> {
 pub(crate) fn running(cluster: &CephCluster) -> BTreeSet<Release> {
     let seen = cluster.status.ceph.versions.get("overall").into_iter().flatten();
     seen.filter_map(|(text, _)| release(text)).collect()
+}
+
+/// Quotes the image that the CephCluster asks for.
+fn image_of(cluster: &CephCluster) -> Evidence {
+    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
+    Evidence::field(&object, "spec.cephVersion.image", &cluster.spec.ceph_version.image)
+}
+
+/// `20.2.4`
+fn dotted((major, minor, patch): Release) -> String {
+    format!("{major}.{minor}.{patch}")
 }
 
 /// The tag of an image; none if it has none, or only a digest.

@@ -3,6 +3,7 @@
 pub mod address_given_twice;
 pub mod address_leak;
 pub mod address_range_mismatch;
+pub(crate) mod agent;
 pub mod attachment_missing;
 pub mod cni_plugin_missing;
 pub mod cni_start_order;
@@ -41,17 +42,17 @@ pub(crate) mod traffic;
 mod unread_range;
 pub(crate) mod whereabouts;
 
-use std::borrow::Borrow;
-
+use ipnet::IpNet;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text, quote};
+use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text, quote};
 use crate::facts::tables::PodRow;
-use crate::facts::{Each, Facts, Gap, Log, Settled, both};
+use crate::facts::{Facts, Gap, Log, Settled, Unknown, both, kinds, masked};
 use crate::lang::Words;
 use crate::objects::kube::{ContainerStatus, DaemonSet, Pod, Terminated};
-use crate::objects::multus::{NetworkAttachment, Selection, selections};
+use crate::objects::multus::{Interface, Ipam, NetworkAttachment, Plugin, Selection, interfaces, selections};
 use crate::say;
+use crate::shell::quoted;
 
 /// A network that the CephCluster puts its daemons on.
 pub(crate) struct StorageNetwork<'s> {
@@ -64,12 +65,100 @@ pub(crate) struct StorageNetwork<'s> {
 
 impl StorageNetwork<'_> {
     pub fn object(&self) -> ObjectRef {
-        ObjectRef::new(crate::facts::kinds::NETWORK_ATTACHMENT, &self.selection.ns, &self.selection.name)
+        ObjectRef::new(kinds::NETWORK_ATTACHMENT, &self.selection.ns, &self.selection.name)
     }
 
     pub fn place(&self) -> Place {
-        Place::Network(self.selection.full_name())
+        Place::Network(self.name())
     }
+
+    /// `namespace/name`
+    pub fn name(&self) -> String {
+        self.selection.full_name()
+    }
+
+    /// None of a configuration that cannot be read, which is NET006's to report.
+    fn plugins(&self) -> Vec<Plugin> {
+        self.attachment.and_then(|nad| nad.plugins().ok()).unwrap_or_default()
+    }
+
+    fn ipam(&self) -> Ipam {
+        self.attachment.map(NetworkAttachment::ipam).unwrap_or_default()
+    }
+
+    /// A blind spot, where a recording has masked its addresses.
+    fn masked(&self) -> Option<Unknown> {
+        self.ipam().is_masked().then(|| masked(kinds::NETWORK_ATTACHMENT, &self.selection.ns, &self.selection.name))
+    }
+
+    /// Whether the pod of a daemon belongs on it: only OSDs are put on the cluster network.
+    fn carries(&self, row: &PodRow) -> bool {
+        self.role == "public" || row.name.starts_with("rook-ceph-osd-")
+    }
+
+    /// What a pod has of it, if its status says so and can be read.
+    fn interface_of(&self, pod: &Pod) -> Option<Interface> {
+        interfaces(pod).ok()??.into_iter().find(|interface| interface.name == self.name())
+    }
+
+    fn finding(&self, severity: Severity, summary: Text, remedy: Remedy) -> Finding {
+        Finding::new(severity, self.object(), summary, remedy).at([self.place()])
+    }
+
+    /// Quotes a key of its configuration.
+    fn config(&self, key: &str, value: impl std::fmt::Display) -> Evidence {
+        Evidence::field(&self.object(), format!("spec.config {key}"), value)
+    }
+
+    /// Quotes all of it, in one line.
+    fn quoted(&self) -> Evidence {
+        let words: Vec<&str> = self.attachment.iter().flat_map(|nad| nad.spec.config.split_whitespace()).collect();
+        Evidence::field(&self.object(), "spec.config", words.join(" "))
+    }
+
+    /// With the commands that save the NAD and change it: to this configuration, or else by hand.
+    fn changed(&self, remedy: Remedy, config: Option<&str>) -> Remedy {
+        change_nad(remedy, &self.selection.ns, &self.selection.name, config)
+    }
+}
+
+fn change_nad(remedy: Remedy, ns: &str, name: &str, config: Option<&str>) -> Remedy {
+    let patch = config.map(|config| quoted(&serde_json::json!({"spec": {"config": config}}).to_string()));
+    let patch = patch.map(|patch| format!("kubectl -n {ns} patch net-attach-def {name} --type=merge -p {patch}"));
+    // What is too long to be shown is of no use to who reads it.
+    let patch = patch.filter(|patch| patch.len() <= crate::clean::COMMAND);
+    remedy
+        .command(format!("kubectl -n {ns} get net-attach-def {name} -o yaml > {name}.backup.yaml"))
+        .command(patch.unwrap_or_else(|| edit_nad(ns, name)))
+}
+
+fn edit_nad(ns: &str, name: &str) -> String {
+    format!("kubectl -n {ns} edit net-attach-def {name}")
+}
+
+pub(crate) fn overlap(one: &IpNet, other: &IpNet) -> bool {
+    one.contains(other) || other.contains(one)
+}
+
+/// `a, b, c`
+pub(crate) fn list<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
+    items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>().join(", ")
+}
+
+/// `a, b and 3 more`
+pub(crate) fn some_of<T: ToString>(items: impl IntoIterator<Item = T>, shown: usize) -> Text {
+    let mut items = items.into_iter();
+    let first = list(items.by_ref().take(shown));
+    match items.count() {
+        0 => say!("{}", first),
+        more => say!("{} and {} more", first, more),
+    }
+}
+
+/// The storage networks, for a question that does not arise without them.
+fn multus_networks<'s>(facts: &Facts<'s>) -> Result<Vec<StorageNetwork<'s>>, Gap> {
+    let networks = Some(storage_networks(facts)?).filter(|networks| !networks.is_empty());
+    networks.ok_or_else(|| Gap::NotOffered("the cluster's network provider is not Multus".into()))
 }
 
 /// The networks that the CephCluster's selectors name, `public` before `cluster`; each NAD once, as both
@@ -130,20 +219,6 @@ pub(crate) fn multus_pods<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap>
 /// A daemon that was restarted a moment ago is not down yet.
 const STARTING: SignedDuration = SignedDuration::from_mins(2);
 
-/// Of these pods the ones that crash or are not Ready for longer than a start takes, in full. A pod that
-/// was replaced by a good one on its node (an evicted one) does not count.
-pub(crate) fn down<'s>(
-    facts: &Facts<'s>,
-    rows: impl IntoIterator<Item = &'s PodRow>,
-) -> Result<Each<&'s PodRow, &'s Pod>, Gap> {
-    let rows: Vec<&PodRow> = rows.into_iter().collect();
-    let replaced = |row: &PodRow| rows.iter().any(|other| other.is_well() && other.node == row.node);
-    let sick = rows.iter().copied().filter(|row| !row.is_well() && row.status != "Terminating");
-    let mut opened = facts.each(sick.filter(|row| !replaced(row)), |facts, row| facts.pod(&row.ns, &row.name))?;
-    opened.seen.retain(|(_, pod)| is_down(pod, facts.now()));
-    Ok(opened)
-}
-
 /// Crashes, or is not Ready for longer than a start takes.
 pub(crate) fn is_down(pod: &Pod, now: Timestamp) -> bool {
     let long = pod.unready_since().is_some_and(|since| now.duration_since(since) >= STARTING);
@@ -166,28 +241,6 @@ pub(crate) fn crashing(pod: &Pod) -> Option<&ContainerStatus> {
     })
 }
 
-/// How a pod that is down fails, and the container that shows it.
-pub(crate) fn trouble(pod: &Pod) -> (Text, Option<&ContainerStatus>) {
-    if let Some(status) = crashing(pod) {
-        return (say!("crashes"), Some(status));
-    }
-    let how = if pod.has_sandbox() { say!("is not Ready") } else { say!("has no network") };
-    (how, pod.status.container_statuses.iter().find(|status| !status.ready))
-}
-
-/// Whether a new pod would fail as this one does: for its image, its configuration or its memory limit, which all
-/// come from its owner.
-pub(crate) fn fails_anew(pod: &Pod) -> bool {
-    const WAITS: &[&str] =
-        &["ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull", "CreateContainerConfigError"];
-    let killed = |status: &ContainerStatus| !status.ready && status.terminated().is_some_and(is_out_of_memory);
-    pod.statuses().any(|status| WAITS.contains(&status.waiting_reason()) || killed(status))
-}
-
-pub(crate) fn is_out_of_memory(ended: &Terminated) -> bool {
-    ended.reason == "OOMKilled"
-}
-
 /// A remedy that changes a DaemonSet, so that its pods are replaced one after the other. The controller goes on to
 /// the next node only when the new pod of the last one is Ready.
 pub(crate) fn node_by_node(remedy: Remedy, ns: &str, daemon_set: &str, change: String) -> Remedy {
@@ -197,26 +250,6 @@ pub(crate) fn node_by_node(remedy: Remedy, ns: &str, daemon_set: &str, change: S
         .command(format!("kubectl -n {ns} patch daemonset {daemon_set} --type merge -p '{strategy}'"))
         .command(change)
         .command(format!("kubectl -n {ns} rollout status daemonset {daemon_set} --timeout=10m"))
-}
-
-/// Whether a container of every pod of a DaemonSet crashes, on several nodes: no node has that fault of its own.
-pub(crate) fn fail_everywhere<R: Borrow<PodRow>>(down: &[(&PodRow, &Pod)], rows: &[R]) -> bool {
-    let nodes = rows.iter().map(Borrow::borrow).filter(|row| !row.is_replaced()).count();
-    let crash = |pod: &Pod| crashing(pod).and_then(ContainerStatus::terminated).is_some_and(|it| !is_out_of_memory(it));
-    nodes > 1 && down.len() >= nodes && down.iter().all(|(_, pod)| crash(pod) || fails_anew(pod))
-}
-
-/// The same finding with what helps where the DaemonSet is at fault: its image, an argument or a right.
-pub(crate) fn undone(finding: Finding, pod: &Pod) -> Finding {
-    let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
-    let owner = pod.metadata.controller().map_or("", |owner| owner.name.as_str());
-    let remedy = Remedy::guided(say!(
-        "delete no pod, as they fail alike on every node: read the error, and repair once what all pods share (image and manifest of one release, an argument, a right, a setting of the hosts); if it began with a change of the DaemonSet, undo that"
-    ))
-    .command(format!("kubectl -n {ns} logs {name} --all-containers --previous --tail=50"))
-    .command(format!("kubectl -n {ns} rollout history daemonset {owner}"))
-    .command(format!("kubectl -n {ns} rollout undo daemonset {owner}"));
-    Finding { remedy, ..finding }
 }
 
 /// What to say of a change of a DaemonSet that is made with [`node_by_node`].
@@ -265,6 +298,10 @@ pub(crate) fn daemon_rows<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap>
     Ok([mons, mgrs, mds, rgw, osds].into_iter().flatten().filter(|row| !row.is_done()).collect())
 }
 
+pub(crate) fn delete(pod: &Pod) -> String {
+    format!("kubectl -n {} delete pod {}", pod.metadata.namespace, pod.metadata.name)
+}
+
 /// `osd.3`, by the labels that Rook gives the pod of a daemon.
 pub(crate) fn daemon_place(pod: &Pod) -> Option<Place> {
     let label = |key: &str| pod.metadata.labels.get(key);
@@ -293,23 +330,6 @@ mod tests {
             let status: Value = json!({"name": "c", "restartCount": restarts, "state": state, "lastState": last});
             let pod: Pod = serde_json::from_value(json!({"status": {"containerStatuses": [status]}})).unwrap();
             assert_eq!(crashing(&pod).is_some(), expected, "{status}");
-        }
-    }
-
-    #[test]
-    fn a_new_pod_is_no_better_where_its_owner_is_at_fault() {
-        let waiting = |reason: &str| json!({"waiting": {"reason": reason}});
-        let killed = json!({"terminated": {"exitCode": 137, "reason": "OOMKilled"}});
-        for (ready, state, last, expected) in [
-            (false, waiting("CrashLoopBackOff"), json!({}), false),
-            (false, waiting("CrashLoopBackOff"), killed.clone(), true),
-            (false, waiting("ErrImageNeverPull"), json!({}), true),
-            (false, waiting("CreateContainerConfigError"), json!({}), true),
-            (true, json!({"running": {}}), killed, false),
-        ] {
-            let status: Value = json!({"name": "c", "ready": ready, "state": state, "lastState": last});
-            let pod: Pod = serde_json::from_value(json!({"status": {"containerStatuses": [status]}})).unwrap();
-            assert_eq!(fails_anew(&pod), expected, "{status}");
         }
     }
 }

@@ -48,6 +48,19 @@ fn pods<'s>(facts: &Facts<'s>, ns: &str, prefix: &str) -> Result<&'s [PodRow], G
     Ok(PodRow::named(facts.pods_where(ns, AGENTS)?, prefix))
 }
 
+/// The command that waits until the pod of an agent on a node is Ready.
+fn wait(ns: &str, app: &str, node: &str) -> String {
+    format!(
+        "kubectl -n {ns} wait pod -l app={app} --field-selector spec.nodeName={node} --for=condition=Ready --timeout=10m"
+    )
+}
+
+/// The command that gives a Deployment a pod for each node that the installer has chosen for them.
+fn scale_up(ns: &str, name: &str) -> String {
+    let masters = "$(kubectl get nodes -l kube-ovn/role=master -o name | grep -c .)";
+    format!("kubectl -n {ns} scale deployment {name} --replicas={masters}")
+}
+
 /// Errors in the log of a Kube-OVN component: klog writes the letter, then month and day.
 const LOG_ERRORS: &[&str] = &["E0", "E1", "F0", "F1", "panic"];
 
@@ -100,7 +113,7 @@ fn proof(
     let mut unread = None;
     for (of, log) in read.seen {
         match log {
-            Ok(log) => match log.lines.iter().rev().find(|line| is_it(line)) {
+            Ok(log) => match log.lines.iter().rfind(|line| is_it(line)) {
                 Some(line) => return Ok(Some(Evidence::log(ns, of.pod, of.container, line))),
                 None => continue,
             },
@@ -114,6 +127,11 @@ fn proof(
 pub(crate) fn network(provider: &str) -> Place {
     let nad = provider.strip_suffix(".ovn").unwrap_or(provider);
     Place::Network(nad.rsplit_once('.').map_or_else(|| "ovn".to_owned(), |(name, ns)| format!("{ns}/{name}")))
+}
+
+/// The command that lists who has an address of a Subnet: these objects are as many as pods, and are not read.
+fn addresses_of(subnet: &str) -> String {
+    format!("kubectl get ips.kubeovn.io -l ovn.kubernetes.io/subnet={subnet}")
 }
 
 /// The command that makes a Subnet. Which range is free in the networks around the cluster no API shows.

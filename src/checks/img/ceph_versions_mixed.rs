@@ -4,6 +4,7 @@ use super::{Other, is_rolling, others};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::is_muted;
+use crate::checks::net::{list, some_of};
 use crate::checks::opr::restart;
 use crate::facts::{Facts, Gap, Settled, both, kinds, known};
 use crate::lang::clauses;
@@ -63,27 +64,22 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         say!("daemons run {} and no upgrade is going on", counts(versions))
     };
     let summary = say!("{}", clauses([summary].into_iter().chain(who)));
-    let ns = &cluster.ns;
+    let deployment = |other: &Other<'_>| ObjectRef::new(kinds::DEPLOYMENT, &cluster.ns, other.deployment);
     let remedy = Remedy::guided(say!(
         "remove what keeps these daemons back (a do-not-reconcile label, an image edited by hand, OSDs that are not ok to stop), one at a time with clean placement groups between them"
     ))
-    .command(format!("kubectl -n {ns} get deployments -l rook_cluster={ns} -L ceph-version,ceph.rook.io/do-not-reconcile"))
     .later("when nothing keeps them back", &restart(&cluster.operator_ns));
     let places = behind.iter().map(|other| Place::daemon(other.kind, other.id));
     let finding = Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
-        .also(behind.iter().map(|other| ObjectRef::new(kinds::DEPLOYMENT, ns, other.deployment)))
+        .also(behind.iter().map(deployment))
         .at(places.chain(named.iter().map(|name| Place::Daemon(name.clone()))))
         .evidence(by_kind(versions).map(|line| Evidence::ceph("versions", line)))
         .evidence(
             old.into_iter().flat_map(HealthCheck::details).take(6).map(|line| Evidence::ceph("health detail", line)),
         )
-        .evidence(behind.iter().take(6).map(|other| {
-            Evidence::field(
-                &ObjectRef::new(kinds::DEPLOYMENT, ns, other.deployment),
-                format!("image of {}", other.kind),
-                other.image,
-            )
-        }));
+        .evidence(
+            behind.iter().take(6).map(|it| Evidence::field(&deployment(it), format!("image of {}", it.kind), it.image)),
+        );
     Ok(Answered::judged(vec![finding]).blind(blind))
 }
 
@@ -100,14 +96,13 @@ fn numbers(versions: &Versions) -> BTreeMap<&str, u32> {
 fn by_kind(versions: &Versions) -> impl Iterator<Item = String> {
     versions.0.iter().filter(|(kind, texts)| *kind != "overall" && !texts.is_empty()).map(|(kind, texts)| {
         let counts = texts.iter().map(|(text, count)| format!("{} ({count})", version_number(text)));
-        format!("{kind}: {}", counts.collect::<Vec<_>>().join(", "))
+        format!("{kind}: {}", list(counts))
     })
 }
 
 /// `19.2.1 (1), 19.2.3 (28)`
 fn counts(versions: &Versions) -> String {
-    let counts = numbers(versions).into_iter().map(|(version, count)| format!("{version} ({count})"));
-    counts.collect::<Vec<_>>().join(", ")
+    list(numbers(versions).into_iter().map(|(version, count)| format!("{version} ({count})")))
 }
 
 /// The daemons that Ceph names: `osd.7 osd.9 are running an older version of ceph: 19.2.1`.
@@ -120,11 +115,5 @@ fn named(old: Option<&HealthCheck>) -> BTreeSet<String> {
 fn who(behind: &[Other<'_>], named: &BTreeSet<String>) -> Option<Text> {
     let mut names: BTreeSet<String> = behind.iter().map(|other| format!("{}.{}", other.kind, other.id)).collect();
     names.extend(named.iter().cloned());
-    let more = names.len().saturating_sub(8);
-    let list = names.into_iter().take(8).collect::<Vec<_>>().join(", ");
-    match (list.is_empty(), more) {
-        (true, _) => None,
-        (false, 0) => Some(say!("{} stay behind", list)),
-        (false, more) => Some(say!("{} and {} more stay behind", list, more)),
-    }
+    (!names.is_empty()).then(|| say!("{} stay behind", some_of(names, 8)))
 }

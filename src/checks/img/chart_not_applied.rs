@@ -71,7 +71,7 @@ fn finding(event: &Event) -> Finding {
         stable: None,
     };
     let summary = say!("the chart of the HelmRelease {} is not applied: none of its new values has an effect", name);
-    let remedy = Remedy::advice(say!("repair what the message names, in the values of the HelmRelease {}", name))
-        .command(format!("kubectl -n {ns} describe helmrelease {name}"));
+    let remedy = Remedy::guided(say!("repair what the message names, in the values of the HelmRelease {}", name))
+        .later("then, if Flux has given up", &format!("flux -n {ns} reconcile helmrelease {name} --reset"));
     Finding::warning(object, summary, remedy).since(event.first_seen()).evidence([Evidence::event(event)])
 }

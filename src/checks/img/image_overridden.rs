@@ -2,9 +2,9 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::{Other, others};
+use super::{Other, image_of, others};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::check::{Answered, Evidence, Finding, FixKind, ObjectRef, Place, Remedy};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::{Deployment, ManagedFields};
 use crate::objects::rook::CephCluster;
@@ -87,15 +87,11 @@ fn finding(cluster: &CephCluster, other: &Other<'_>, by: &ManagedFields) -> Find
         "ask what it was for and whether {} has that; then remove the label: the operator restores the cluster's image",
         wanted
     ))
-    .command(format!("kubectl -n {ns} get deployment {} -o yaml --show-managed-fields", other.deployment))
     .command(format!("kubectl -n {ns} label deployment {} ceph.rook.io/do-not-reconcile-", other.deployment));
     let excerpt = format!("{} by {} ({})", other.image, by.manager, by.operation);
-    Finding::warning(object.clone(), summary, remedy).at([Place::daemon(other.kind, other.id)]).since(by.time).evidence(
-        [
-            Evidence::field(&object, format!("image of {}", other.kind), excerpt).at(by.time),
-            Evidence::field(&ObjectRef::of::<CephCluster>(&cluster.metadata), "spec.cephVersion.image", wanted),
-        ],
-    )
+    let has = Evidence::field(&object, format!("image of {}", other.kind), excerpt).at(by.time);
+    let seen = [has, image_of(cluster)];
+    Finding::warning(object, summary, remedy).at([Place::daemon(other.kind, other.id)]).since(by.time).evidence(seen)
 }
 
 /// Fields about images in what was applied that Rook does not know.
@@ -145,13 +141,10 @@ fn pruned(cluster: &CephCluster, fields: &[String]) -> Finding {
     let remedy = Remedy::proved(say!(
         "take {} out of the manifest; one image for all daemons belongs into spec.cephVersion.image",
         list
-    ))
-    .command(format!(
-        "kubectl -n {} get cephcluster {} -o jsonpath='{{.spec.cephVersion.image}}'",
-        cluster.metadata.namespace, cluster.metadata.name
     ));
+    let remedy = Remedy { fix: FixKind::Advice, ..remedy };
     let line = Evidence::field(&object, format!("metadata.annotations[{LAST_APPLIED}]"), &list);
-    Finding::warning(object, summary, remedy).detail("dropped").evidence([line])
+    Finding::warning(object, summary, remedy).detail("dropped").evidence([line, image_of(cluster)])
 }
 
 #[cfg(test)]

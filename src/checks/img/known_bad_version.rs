@@ -1,11 +1,10 @@
-use std::collections::BTreeSet;
-
 use serde::Deserialize;
 
-use super::{Release, release, running};
+use super::{Release, dotted, release, running};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::ceph::ceph_command;
+use crate::checks::ceph::{ceph_command, patch_cluster};
+use crate::checks::net::list;
 use crate::facts::{Cluster, Facts, Gap, Select, both};
 use crate::objects::ceph::Pool;
 use crate::objects::ceph_csi::CephConnection;
@@ -43,7 +42,7 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let cluster = facts.ceph_cluster()?;
+    let (cluster, of) = (facts.ceph_cluster()?, facts.cluster()?);
     let running = running(cluster);
     let among = |from: Release, to: Release| running.range(from..=to).next().copied();
     let tentacle = among((20, 2, 0), (20, 2, 0));
@@ -52,23 +51,23 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if let Some(release) = running.iter().copied().find(|release| breaks_module_rook(*release))
         && facts.ceph_status()?.mgrmap.modules.iter().any(|module| module == "rook")
     {
-        findings.push(module_rook(facts, cluster, release)?);
+        findings.push(module_rook(of, cluster, release));
     }
     if tentacle.is_none() && squid.is_none() {
         return Ok(Answered::judged(findings));
     }
     if tentacle.is_some() && uses_cephfs(facts)? {
-        findings.extend(read_affinity(facts)?.map(|evidence| lost_writes(facts, cluster, evidence)).transpose()?);
+        findings.extend(read_affinity(facts)?.map(|evidence| lost_writes(of, cluster, evidence)));
     }
     if is_erasure_coded(facts)? {
         let pools = facts.pools()?;
         let optimized = with_flag(pools, "ec_optimizations");
         if tentacle.is_some() && !optimized.is_empty() {
-            findings.push(crashing(cluster, &optimized));
+            findings.push(crashing(of, cluster, &optimized));
         }
         let overwritten = with_flag(pools, "ec_overwrites");
         if let Some(release) = squid.filter(|_| !overwritten.is_empty()) {
-            findings.push(shared_blobs(facts, cluster, release, &overwritten)?);
+            findings.push(shared_blobs(of, cluster, release, &overwritten));
         }
     }
     Ok(Answered::judged(findings))
@@ -142,31 +141,27 @@ struct Affinity {
     enabled: bool,
 }
 
-fn lost_writes(facts: &Facts<'_>, cluster: &CephCluster, evidence: Evidence) -> Result<Finding, Gap> {
+fn lost_writes(of: &Cluster, cluster: &CephCluster, evidence: Evidence) -> Finding {
     let summary = say!("Ceph 20.2.0 with read affinity loses data that CephFS clients write (rook issue 16839)");
-    let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
-    let operator_ns = &facts.cluster()?.operator_ns;
     let remedy = Remedy::advice(say!("switch read affinity off now, then upgrade Ceph to 20.2.2 or later and restart the pods that mount CephFS; read affinity may come back after that"))
-        .command(format!("kubectl -n {ns} patch cephcluster {name} --type merge -p '{{\"spec\":{{\"csi\":{{\"readAffinity\":{{\"enabled\":false}}}}}}}}'"))
-        .command(format!("kubectl -n {operator_ns} get cephconnections.csi.ceph.io,configmap/{CONFIG} -o yaml"));
-    Ok(finding(cluster, Severity::Critical, (summary, remedy), "read-affinity").evidence([evidence]))
+        .command(patch_cluster(of, r#""csi":{"readAffinity":{"enabled":false}}"#));
+    finding(cluster, Severity::Critical, (summary, remedy), "read-affinity").evidence([evidence])
 }
 
-fn module_rook(facts: &Facts<'_>, cluster: &CephCluster, release: Release) -> Result<Finding, Gap> {
-    let (major, minor, patch) = release;
-    let version = format!("{major}.{minor}.{patch}");
-    let summary = match patch {
+fn module_rook(of: &Cluster, cluster: &CephCluster, release: Release) -> Finding {
+    let version = dotted(release);
+    let summary = match release.2 {
         2 => say!("the mgr of Ceph {} leaks memory while its module rook is on, until it is killed", version),
         _ => say!("the module rook crashes the mgr of Ceph {}", version),
     };
     let remedy = Remedy::guided(say!("switch the module rook off, in the CephCluster (spec.mgr.modules, enabled: false) and in Ceph; Rook 1.19.10, 1.20.6 and later do so by themselves; nothing but the orchestrator commands of Ceph needs it"))
         .command(format!("kubectl -n {} edit cephcluster {}", cluster.metadata.namespace, cluster.metadata.name))
-        .command(ceph_command(facts.cluster()?, "mgr module disable rook"));
+        .command(ceph_command(of, "mgr module disable rook"));
     let modules = Evidence::ceph("status", "mgrmap.modules: rook");
-    Ok(finding(cluster, Severity::Warning, (summary, remedy), "module-rook").evidence([modules]))
+    finding(cluster, Severity::Warning, (summary, remedy), "module-rook").evidence([modules])
 }
 
-fn crashing(cluster: &CephCluster, pools: &[&Pool]) -> Finding {
+fn crashing(of: &Cluster, cluster: &CephCluster, pools: &[&Pool]) -> Finding {
     let summary =
         say!("Ceph 20.2.0 crashes OSDs of erasure coded pools with ec_optimizations: {} (tracker 71642)", names(pools));
     let remedy = Remedy::advice(say!(
@@ -174,45 +169,35 @@ fn crashing(cluster: &CephCluster, pools: &[&Pool]) -> Finding {
     ))
     .later(
         "while Ceph is healthy, with this release or a later one",
-        &format!(
-            r#"kubectl -n {} patch cephcluster {} --type merge -p '{{"spec":{{"cephVersion":{{"image":"quay.io/ceph/ceph:v20.2.2"}}}}}}'"#,
-            cluster.metadata.namespace, cluster.metadata.name
-        ),
+        &patch_cluster(of, r#""cephVersion":{"image":"quay.io/ceph/ceph:v20.2.2"}"#),
     );
     finding(cluster, Severity::Warning, (summary, remedy), "ec-optimizations").evidence(flags(pools))
 }
 
-fn shared_blobs(facts: &Facts<'_>, cluster: &CephCluster, release: Release, pools: &[&Pool]) -> Result<Finding, Gap> {
-    let (major, minor, patch) = release;
-    let version = format!("{major}.{minor}.{patch}");
+fn shared_blobs(of: &Cluster, cluster: &CephCluster, release: Release, pools: &[&Pool]) -> Finding {
     let summary = say!(
         "OSDs made under Ceph {} may damage their own metadata, with overwrites in erasure coded pools ({}; tracker 70390)",
-        version,
+        dotted(release),
         names(pools)
     );
     let remedy = Remedy::advice(say!("upgrade Ceph to 19.2.4 or later. Until then switch elastic shared blobs off before you create an OSD. After the upgrade recreate the OSDs made under 19.2.0 to 19.2.3, one failure domain at a time"))
-        .command(ceph_command(facts.cluster()?, "config set osd bluestore_elastic_shared_blobs false"));
-    Ok(finding(cluster, Severity::Warning, (summary, remedy), "elastic-shared-blobs").evidence(flags(pools)))
+        .command(ceph_command(of, "config set osd bluestore_elastic_shared_blobs false"));
+    finding(cluster, Severity::Warning, (summary, remedy), "elastic-shared-blobs").evidence(flags(pools))
 }
 
-fn finding(cluster: &CephCluster, severity: Severity, words: (Text, Remedy), detail: &str) -> Finding {
-    let (summary, remedy) = words;
+fn finding(cluster: &CephCluster, severity: Severity, (summary, remedy): (Text, Remedy), detail: &str) -> Finding {
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
-    let versions: BTreeSet<&str> =
-        cluster.status.ceph.versions.get("overall").into_iter().flatten().map(|(text, _)| text.as_str()).collect();
-    let versions = versions.into_iter().filter(|text| release(text).is_some());
-    let evidence: Vec<Evidence> =
-        versions.map(|text| Evidence::field(&object, "status.ceph.versions.overall", text)).collect();
-    Finding::new(severity, object, summary, remedy).detail(detail).evidence(evidence)
+    let versions = cluster.status.ceph.versions.get("overall").into_iter().flatten();
+    let versions = versions.filter(|(text, _)| release(text).is_some());
+    let evidence = versions.map(|(text, _)| Evidence::field(&object, "status.ceph.versions.overall", text));
+    Finding::new(severity, object.clone(), summary, remedy).detail(detail).evidence(evidence)
 }
 
 fn names(pools: &[&Pool]) -> String {
-    pools.iter().take(6).map(|pool| quoted(&pool.pool_name)).collect::<Vec<_>>().join(", ")
+    list(pools.iter().take(6).map(|pool| quoted(&pool.pool_name)))
 }
 
 fn flags<'p>(pools: &'p [&Pool]) -> impl Iterator<Item = Evidence> + 'p {
-    pools
-        .iter()
-        .take(4)
-        .map(|pool| Evidence::ceph("osd pool ls detail", format!("{}: {}", pool.pool_name, pool.flags_names)))
+    let flags = pools.iter().take(4).map(|pool| format!("{}: {}", pool.pool_name, pool.flags_names));
+    flags.map(|flags| Evidence::ceph("osd pool ls detail", flags))
 }

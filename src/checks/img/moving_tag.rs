@@ -1,8 +1,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{others, release, running, tag};
+use super::{dotted, image_of, others, release, running, tag};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::net::list;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Pod;
@@ -98,8 +99,7 @@ fn builds<'p>(pods: impl Iterator<Item = &'p Pod>, image: &str) -> BTreeMap<&'p 
 fn finding(cluster: &CephCluster, severity: Severity, builds: &BTreeMap<&str, Vec<&Pod>>) -> Finding {
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let image = &cluster.spec.ceph_version.image;
-    let runs: Vec<String> = running(cluster).iter().map(|(a, b, c)| format!("{a}.{b}.{c}")).collect();
-    let runs = runs.join(", ");
+    let runs = list(running(cluster).into_iter().map(dotted));
     let summary = match (builds.len(), severity) {
         (0 | 1, _) => {
             say!("the image {} moves with each release: the next restart on a new node may upgrade Ceph", image)
@@ -111,22 +111,20 @@ fn finding(cluster: &CephCluster, severity: Severity, builds: &BTreeMap<&str, Ve
     };
     let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
     let remedy = Remedy::advice(match running(cluster).last() {
-        Some((a, b, c)) => say!(
+        Some(newest) => say!(
             "set a full release in spec.cephVersion.image (v{} or later); the operator then brings every daemon to it",
-            format!("{a}.{b}.{c}")
+            dotted(*newest)
         ),
         None => say!("set a full release in spec.cephVersion.image; the operator then brings every daemon to it"),
     })
     .command(format!("kubectl -n {ns} edit cephcluster {name}"));
     let pods = builds.iter().map(|(digest, pods)| {
         let on: BTreeSet<&str> = pods.iter().map(|pod| pod.spec.node_name.as_str()).collect();
-        let on = on.into_iter().take(6).collect::<Vec<_>>().join(", ");
+        let on = list(on.into_iter().take(6));
         let pod = pods.first().map_or_else(|| object.clone(), |pod| ObjectRef::pod(pod));
         Evidence::field(&pod, "status.containerStatuses[].imageID", format!("{digest} on {on}"))
     });
-    Finding::new(severity, object.clone(), summary, remedy)
-        .evidence([Evidence::field(&object, "spec.cephVersion.image", image)])
-        .evidence(pods)
+    Finding::new(severity, object.clone(), summary, remedy).evidence([image_of(cluster)]).evidence(pods)
 }
 
 #[cfg(test)]

@@ -5,6 +5,7 @@ use jiff::SignedDuration;
 use super::{DAEMONS, is_rolling};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::net::some_of;
 use crate::checks::opr::{ago, older, operator, operator_pod, restart};
 use crate::facts::tables::DeploymentRow;
 use crate::facts::{Cluster, Facts, Gap, both, kinds};
@@ -89,11 +90,8 @@ fn is_label(value: &str) -> bool {
 
 fn label(deployment: &Deployment) -> Option<Evidence> {
     let version = deployment.metadata.labels.get(LABEL)?;
-    Some(Evidence::field(
-        &ObjectRef::of::<Deployment>(&deployment.metadata),
-        format!("metadata.labels[{LABEL}]"),
-        version,
-    ))
+    let object = ObjectRef::of::<Deployment>(&deployment.metadata);
+    Some(Evidence::field(&object, format!("metadata.labels[{LABEL}]"), version))
 }
 
 /// Not a collector of crashes or of metrics, which do nothing for the data.
@@ -104,12 +102,7 @@ fn is_daemon(row: &DeploymentRow) -> bool {
 fn finding(cluster: &Cluster, expected: &str, behind: &[&DeploymentRow], since: Option<&str>) -> Finding {
     let ns = &cluster.ns;
     let objects = behind.iter().map(|row| ObjectRef::new(kinds::DEPLOYMENT, ns, &row.name));
-    let names: Vec<&str> = behind.iter().take(6).map(|row| row.name.as_str()).collect();
-    let shown = names.join(", ");
-    let names = match behind.len() - names.len() {
-        0 => say!("{}", shown),
-        more => say!("{} and {} more", shown, more),
-    };
+    let names = some_of(behind.iter().map(|row| &row.name), 6);
     let severity = if behind.iter().any(|row| is_daemon(row)) { Severity::Warning } else { Severity::Info };
     let summary = match since {
         Some(since) => {
@@ -120,8 +113,6 @@ fn finding(cluster: &Cluster, expected: &str, behind: &[&DeploymentRow], since: 
     let remedy = Remedy::guided(say!(
         "find what blocks their update: a reconcile that fails, HEALTH_ERR, or the label do-not-reconcile; the operator then updates them"
     ))
-    .command(format!("kubectl -n {ns} get deployments -l rook_cluster={ns},{LABEL}!={expected} -L {LABEL},ceph.rook.io/do-not-reconcile"))
-    .command(format!("kubectl -n {ns} get cephcluster,cephfilesystem,cephobjectstore"))
     .later("if none of these blocks it, for a new reconcile of all", &restart(&cluster.operator_ns));
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).also(objects)
 }

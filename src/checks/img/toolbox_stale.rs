@@ -1,6 +1,7 @@
-use super::{Release, is_rolling, release, running, tag};
+use super::{Release, dotted, image_of, is_rolling, release, running, tag};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::net::list;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
@@ -79,14 +80,13 @@ fn finding(cluster: &CephCluster, toolbox: &Deployment, used: &str, is_old: bool
     let object = ObjectRef::of::<Deployment>(&toolbox.metadata);
     let wanted = &cluster.spec.ceph_version.image;
     let severity = if is_old { Severity::Warning } else { Severity::Info };
-    let runs: Vec<String> = running(cluster).iter().map(|(a, b, c)| format!("{a}.{b}.{c}")).collect();
-    let runs = runs.join(", ");
+    let runs = list(running(cluster).into_iter().map(dotted));
     let summary = if is_old {
         say!("the toolbox has {}, a major release older than the cluster's {}", used, runs)
     } else {
         say!("the toolbox has {} and the cluster {}", used, wanted)
     };
-    let remedy = Remedy::guided(say!(
+    let remedy = Remedy::advice(say!(
         "give the toolbox the image of the cluster, in the manifest or chart values that it comes from"
     ));
     let (ns, name) = (&object.namespace, &object.name);
@@ -101,7 +101,7 @@ fn finding(cluster: &CephCluster, toolbox: &Deployment, used: &str, is_old: bool
     let cr = ObjectRef::of::<CephCluster>(&cluster.metadata);
     Finding::new(severity, object.clone(), summary, remedy).evidence([
         Evidence::field(&object, format!("image of {TOOLBOX}"), used),
-        Evidence::field(&cr, "spec.cephVersion.image", wanted),
+        image_of(cluster),
         Evidence::field(&cr, "status.ceph.versions.overall", runs),
     ])
 }

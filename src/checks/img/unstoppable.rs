@@ -8,16 +8,18 @@ use crate::objects::ceph::{Pool, Status};
 use crate::say;
 use crate::shell::quoted;
 
-/// Explains OSDs that may not be stopped although all data is well.
+/// Quotes the pools that have no copy to spare, and explains by them OSDs that may not be stopped although all data is
+/// well.
 pub(super) fn explain(facts: &Facts<'_>, status: &Status, finding: Finding) -> Result<Finding, Gap> {
+    let Ok(pools) = facts.pools().settled()? else { return Ok(finding) };
+    let tight = pools.iter().filter(|pool| pool.size <= pool.min_size).take(3);
+    let tight = tight.map(|pool| format!("{}: size {}, min_size {}", pool.pool_name, pool.size, pool.min_size));
+    let finding = finding.evidence(tight.map(|words| Evidence::ceph("osd pool ls detail", words)));
     let is_clean = |name: &str| ["active", "clean"].iter().all(|state| name.split('+').any(|it| it == *state));
     let states = &status.pgmap.pgs_by_state;
-    if states.is_empty() || states.iter().any(|state| state.count > 0 && !is_clean(&state.state_name)) {
-        return Ok(finding);
-    }
-    let Ok(pools) = facts.pools().settled()? else { return Ok(finding) };
+    let is_well = !states.is_empty() && states.iter().all(|state| state.count == 0 || is_clean(&state.state_name));
     let single: Vec<&Pool> = pools.iter().filter(|pool| pool.size == 1).collect();
-    if single.is_empty() {
+    if single.is_empty() || !is_well {
         return Ok(finding);
     }
     let names = listed(single.iter().take(4).map(|pool| pool.pool_name.as_str()));
@@ -28,9 +30,5 @@ pub(super) fn explain(facts: &Facts<'_>, status: &Status, finding: Finding) -> R
     let commands = single.iter().map(|pool| format!("osd pool set {} size 3", quoted(&pool.pool_name)));
     let cluster = facts.cluster()?;
     let remedy = commands.fold(remedy, |remedy, command| remedy.command(ceph_command(cluster, &command)));
-    let seen = single.iter().take(3).map(|pool| {
-        let words = format!("{}: size {}, min_size {}", pool.pool_name, pool.size, pool.min_size);
-        Evidence::ceph("osd pool ls detail", words)
-    });
-    Ok(Finding { summary, remedy, ..finding }.evidence(seen))
+    Ok(Finding { summary, remedy, ..finding })
 }

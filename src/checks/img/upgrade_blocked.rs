@@ -4,7 +4,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::{others, unstoppable};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, FixKind, ObjectRef, Remedy, Severity};
 use crate::checks::ceph::ceph_command;
 use crate::checks::opr::failures::still_failing;
 use crate::checks::opr::{OPERATOR, ago, older, operator_log, operator_object};
@@ -133,20 +133,15 @@ fn refused<'s>(facts: &Facts<'s>, cluster: &'s CephCluster, events: &'s [Event])
         say!("HEALTH_ERR, with codes that only the upgrade clears ({})", held_by.join(", "))
     };
     let summary = say!("upgrade to {} has been blocked for {}: {}", image, age, means);
-    let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
-    let conditions = format!("kubectl -n {ns} get cephcluster {name} -o jsonpath='{{.status.conditions}}'");
     let remedy = if held_by.is_empty() {
-        Remedy::proved(say!("{}; the operator tries again by itself", gate.cure())).command(conditions)
+        Remedy { fix: FixKind::Advice, ..Remedy::proved(say!("{}; the operator tries again by itself", gate.cure())) }
     } else {
         let remedy = Remedy::proved(say!(
             "mute these codes for a week, as they mean no harm to data: the upgrade then goes on by itself within a quarter of an hour. Rotate keys only after every daemon runs {}, as older ones cannot read the new kind",
             image
         ));
         let of = facts.cluster()?;
-        held_by
-            .iter()
-            .fold(remedy, |remedy, code| remedy.command(ceph_command(of, &mute_for_upgrade(code))))
-            .command(conditions)
+        held_by.iter().map(|code| ceph_command(of, &mute_for_upgrade(code))).fold(remedy, Remedy::command)
     };
     let detected = Evidence::field(&object, "status.version.image", &cluster.status.version.image);
     let details = cluster.status.ceph.details.iter().filter(|_| gate.name == "health");
@@ -192,11 +187,8 @@ fn held(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<Finding>, Gap
     let old = others(rows, cluster).iter().filter(|other| other.kind == "osd").count();
     let severity = if recovers(status) { Severity::Info } else { Severity::Warning };
     let evidence = Evidence::log(&pod.ns, &pod.name, OPERATOR, refusal);
-    let stage = Evidence::field(
-        &ObjectRef::of::<CephCluster>(&cluster.metadata),
-        "status.conditions[Progressing]",
-        &stage.message,
-    );
+    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
+    let stage = Evidence::field(&object, "status.conditions[Progressing]", &stage.message);
     let at = since.map_or_else(String::new, |at| ago(facts, at));
     let finding = waiting(facts.cluster()?, severity, &osds, old, &at).since(since);
     let finding = finding.evidence([evidence, stage.at(since)]).evidence(states(status));
@@ -241,9 +233,10 @@ fn waiting(cluster: &Cluster, severity: Severity, osds: &BTreeSet<u32>, old: usi
     let remedy = Remedy::proved(say!(
         "see which placement groups would become inactive, and repair their OSDs; a pool whose size is its min_size never lets one stop, and needs another copy first"
     ));
-    let asked = osds.first().map(|id| ceph_command(cluster, &format!("osd ok-to-stop {id}")));
-    let pools = ceph_command(cluster, "osd pool ls detail");
-    let remedy = asked.into_iter().chain([pools]).fold(remedy, Remedy::command);
+    let remedy = match osds.first() {
+        Some(id) => remedy.command(ceph_command(cluster, &format!("osd ok-to-stop {id}"))),
+        None => Remedy { fix: FixKind::Advice, ..remedy },
+    };
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).detail("ok-to-stop")
 }
 

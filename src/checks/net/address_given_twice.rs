@@ -1,15 +1,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
-use super::{StorageNetwork, daemon_place, daemon_rows, storage_networks};
+use super::{StorageNetwork, daemon_place, daemon_rows, delete, multus_networks};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::lang::clauses;
-use crate::objects::ceph::{FsDump, OsdDump};
+use crate::objects::ceph::{FsDump, Osd};
 use crate::objects::kube::Pod;
-use crate::objects::multus::{NETWORK_STATUS, interfaces};
+use crate::objects::multus::NETWORK_STATUS;
 use crate::say;
 
 check! {
@@ -40,70 +40,66 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let networks = storage_networks(facts)?;
-    if networks.is_empty() {
-        return Ok(Answered::NotApplicable("the cluster's network provider is not Multus"));
-    }
+    let networks = multus_networks(facts)?;
     let (osds, filesystems) = both(facts.osd_dump(), facts.fs_dump().settled())?;
-    let suspects = shared(osds, filesystems.ok());
+    let suspects = shared(&osds.osds, filesystems.ok());
     if suspects.is_empty() {
         return Ok(Answered::passed());
     }
     let rows = daemon_rows(facts)?;
-    let begins = |name: &str| name.match_indices('-').any(|(at, _)| suspects.contains(&name[..=at]));
-    let is_suspect = |row: &&PodRow| row.is_well() && begins(&row.name);
+    let is_suspect = |row: &&PodRow| row.is_well() && is_among(row, &suspects);
     let opened = facts.each(rows.into_iter().filter(is_suspect), |facts, row| facts.pod(&row.ns, &row.name))?;
-    let pods: Vec<&Pod> = opened.seen.iter().map(|(_, pod)| *pod).collect();
-    let findings = networks.iter().filter(|network| !is_host_local(network)).flat_map(|network| {
-        let twice = of_network(network, &pods).into_iter().filter(|(_, pods)| pods.len() > 1);
-        twice.map(|(address, pods)| finding(network, address, &pods)).collect::<Vec<_>>()
+    let findings = networks.iter().filter(|network| network.ipam().kind != "host-local").flat_map(|network| {
+        doubles(network, &opened.seen).into_iter().map(move |(address, pods)| finding(network, address, &pods))
     });
     Ok(Answered::judged(findings.collect()).blind(opened.blind))
 }
 
-fn is_host_local(network: &StorageNetwork<'_>) -> bool {
-    network.attachment.is_some_and(|attachment| attachment.ipam().kind == "host-local")
-}
-
 /// How the pods of daemons begin that share an address in Ceph's maps: `rook-ceph-osd-1-`.
-fn shared(osds: &OsdDump, filesystems: Option<&FsDump>) -> BTreeSet<String> {
+pub(super) fn shared(osds: &[Osd], filesystems: Option<&FsDump>) -> BTreeSet<String> {
     let mut owners: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
-    for osd in &osds.osds {
-        for address in osd.public_addrs.addrvec.iter().chain(&osd.cluster_addrs.addrvec) {
-            owners.entry(address.host()).or_default().insert(format!("rook-ceph-osd-{}-", osd.osd));
+    for osd in osds {
+        for host in hosts(osd) {
+            owners.entry(host).or_default().insert(format!("rook-ceph-osd-{}-", osd.osd));
         }
     }
-    let of = |dump: &'_ FsDump| -> Vec<(String, String)> {
-        let active = dump.filesystems.iter().flat_map(|entry| entry.mdsmap.info.values());
-        let hosts = active.chain(&dump.standbys).flat_map(|mds| {
-            mds.addrs.addrvec.iter().map(|address| (address.host().to_owned(), format!("rook-ceph-mds-{}-", mds.name)))
-        });
-        hosts.collect()
-    };
-    let mds = filesystems.map(of).unwrap_or_default();
-    for (host, name) in &mds {
-        owners.entry(host).or_default().insert(name.clone());
+    let active = filesystems.iter().flat_map(|dump| &dump.filesystems).flat_map(|entry| entry.mdsmap.info.values());
+    for mds in active.chain(filesystems.iter().flat_map(|dump| &dump.standbys)) {
+        for address in &mds.addrs.addrvec {
+            owners.entry(address.host()).or_default().insert(format!("rook-ceph-mds-{}-", mds.name));
+        }
     }
     owners.remove("0.0.0.0");
     owners.into_values().filter(|names| names.len() > 1).flatten().collect()
 }
 
-/// The addresses of a network, with the pods that have them.
-fn of_network<'p>(network: &StorageNetwork<'_>, pods: &[&'p Pod]) -> BTreeMap<IpAddr, Vec<&'p Pod>> {
-    let name = network.selection.full_name();
-    let mut owners: BTreeMap<IpAddr, Vec<&Pod>> = BTreeMap::new();
-    for pod in pods {
-        let all = interfaces(pod).ok().flatten().unwrap_or_default();
-        let of_it = all.iter().filter(|interface| interface.name == name);
-        for address in of_it.flat_map(|interface| interface.addresses()) {
+/// Whether a pod is one of those.
+pub(super) fn is_among(row: &PodRow, shared: &BTreeSet<String>) -> bool {
+    row.name.match_indices('-').any(|(at, _)| shared.contains(&row.name[..=at]))
+}
+
+/// The addresses of an OSD in the map, without ports.
+pub(super) fn hosts(osd: &Osd) -> impl Iterator<Item = &str> {
+    osd.public_addrs.addrvec.iter().chain(&osd.cluster_addrs.addrvec).map(|address| address.host())
+}
+
+/// Addresses, each with the pods that have it.
+pub(super) type Doubles<'p> = BTreeMap<IpAddr, Vec<&'p Pod>>;
+
+/// The addresses of a network that more than one of these pods has.
+pub(super) fn doubles<'p>(network: &StorageNetwork<'_>, pods: &[(&PodRow, &'p Pod)]) -> Doubles<'p> {
+    let mut owners = Doubles::new();
+    for (_, pod) in pods {
+        for address in network.interface_of(pod).iter().flat_map(|interface| interface.addresses()) {
             owners.entry(address).or_default().push(pod);
         }
     }
+    owners.retain(|_, pods| pods.len() > 1);
     owners
 }
 
 fn finding(network: &StorageNetwork<'_>, address: IpAddr, pods: &[&Pod]) -> Finding {
-    let full = network.selection.full_name();
+    let full = network.name();
     let who = |pod: &&Pod| say!("{} on {}", pod.metadata.name, pod.spec.node_name);
     let summary = say!(
         "two pods have the same address {} in the {} network {}: {}",
@@ -116,15 +112,14 @@ fn finding(network: &StorageNetwork<'_>, address: IpAddr, pods: &[&Pod]) -> Find
     let mut remedy = Remedy::proved(say!(
         "delete one of the pods, so that it gets another address (an OSD only if no other of them can go). Then upgrade whereabouts: its ip-reconciler before 0.6 frees addresses of pods that are just starting. Until then suspend the CronJob ip-reconciler"
     ));
-    if let Some(Pod { metadata, .. }) = pods.iter().find(|pod| !is_osd(pod)).or(pods.last()) {
-        remedy = remedy.command(format!("kubectl -n {} delete pod {}", metadata.namespace, metadata.name));
-    }
-    let remedy = remedy.command("kubectl get cronjobs -A | grep ip-reconciler");
+    remedy.commands.extend(pods.iter().find(|pod| !is_osd(pod)).or(pods.last()).map(|pod| delete(pod)));
+    let suspend = r#"kubectl -n kube-system patch cronjob ip-reconciler -p '{"spec":{"suspend":true}}'"#;
+    let remedy = remedy.later("with whereabouts before 0.6, until it is upgraded", suspend);
     let status =
         pods.iter().map(|pod| Evidence::field(&ObjectRef::pod(pod), NETWORK_STATUS, format!("{full} {address}")));
-    Finding::critical(network.object(), summary, remedy)
+    network
+        .finding(Severity::Critical, summary, remedy)
         .detail(address.to_string())
-        .at([network.place()])
         .at(pods.iter().filter_map(|pod| daemon_place(pod)))
         .at(pods.iter().map(|pod| Place::node(&pod.spec.node_name)))
         .evidence(status)

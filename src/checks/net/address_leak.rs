@@ -2,12 +2,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
 pub(crate) use super::whereabouts::reservation_of;
-use super::whereabouts::{Book, Given, books, release};
+use super::whereabouts::{Book, Given, books, release, reservations};
 use super::{StorageNetwork, daemon_rows, storage_networks};
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::facts::tables::PodRow;
-use crate::facts::{CephCommand, Fact, Facts, Gap, Select, Unknown, Why, both, kinds};
+use crate::facts::{CephCommand, Fact, Facts, Gap, Unknown, Why, both, kinds};
 use crate::objects::address::is_masked;
 use crate::objects::ceph::Addresses;
 use crate::objects::kube::Pod;
@@ -53,25 +53,20 @@ pub(crate) struct Leaks<'n> {
     pub reservations: &'n [Reservation],
 }
 
-/// What was found, or why there is nothing to tell.
-enum Looked<'n> {
-    Leaks(Leaks<'n>),
-    Nothing(Answered),
-}
+/// What was found, or else the answer that says why there is nothing to tell.
+type Looked<'n> = Result<Leaks<'n>, Answered>;
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let ours = facts.cluster()?.ns.as_str();
     let networks = storage_networks(facts)?;
     let Leaks { books, reservations } = match look(facts, &networks)? {
-        Looked::Leaks(leaks) => leaks,
-        Looked::Nothing(answered) => return Ok(answered),
+        Ok(leaks) => leaks,
+        Err(answered) => return Ok(answered),
     };
     // Two ranges of one pool are one finding.
     let mut findings: BTreeMap<&str, Finding> = BTreeMap::new();
     for (book, leaks) in books.iter().filter(|(_, leaks)| !leaks.is_empty()) {
-        let finding = findings.remove(book.pool.metadata.name.as_str());
-        let finding = finding.unwrap_or_else(|| finding_of(ours, book, leaks, reservations)).at([book.network.place()]);
-        findings.insert(&book.pool.metadata.name, finding);
+        let finding = findings.entry(&book.pool.metadata.name).or_insert_with(|| finding_of(book, leaks, reservations));
+        finding.at.insert(book.network.place());
     }
     Ok(Answered::judged(findings.into_values().collect()))
 }
@@ -79,21 +74,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// The leaks, with the same proofs as the finding has; none where one of them could not be had.
 pub(crate) fn leaks<'n>(facts: &Facts<'n>, networks: &'n [StorageNetwork<'n>]) -> Result<Option<Leaks<'n>>, Gap> {
     match look(facts, networks)? {
-        Looked::Leaks(leaks) => Ok(Some(leaks)),
-        Looked::Nothing(Answered::Judged { blind, .. }) => match blind.into_iter().next() {
-            Some(unknown) => Err(Gap::Unknown(unknown)),
-            None => Ok(None),
-        },
-        Looked::Nothing(Answered::NotApplicable(_)) => Ok(None),
+        Ok(leaks) => Ok(Some(leaks)),
+        Err(Answered::Judged { blind, .. }) => blind.into_iter().next().map_or(Ok(None), |it| Err(Gap::Unknown(it))),
+        Err(Answered::NotApplicable(_)) => Ok(None),
     }
 }
 
 fn look<'n>(facts: &Facts<'n>, networks: &'n [StorageNetwork<'n>]) -> Result<Looked<'n>, Gap> {
     let books = books(facts, networks)?;
     if books.is_empty() {
-        return Ok(Looked::Nothing(Answered::NotApplicable(
-            "whereabouts gives no address of the cluster's storage networks",
-        )));
+        return Ok(Err(Answered::NotApplicable("whereabouts gives no address of the cluster's storage networks")));
     }
     let rows = daemon_rows(facts)?;
     let mut suspects: Vec<Vec<Given<'n>>> = books.iter().map(|book| book.named().collect()).collect();
@@ -109,11 +99,11 @@ fn look<'n>(facts: &Facts<'n>, networks: &'n [StorageNetwork<'n>]) -> Result<Loo
     };
     suspects.iter_mut().for_each(|leaks| leaks.retain(gone));
     if suspects.iter().all(Vec::is_empty) {
-        return Ok(Looked::Nothing(Answered::passed().blind(tables.blind)));
+        return Ok(Err(Answered::passed().blind(tables.blind)));
     }
     let nodes = facts.nodes()?;
     if !nodes.iter().all(|node| node.is_ready()) {
-        return Ok(Looked::Nothing(Answered::NotApplicable(
+        return Ok(Err(Answered::NotApplicable(
             "a node is not Ready: pods that are gone from the API may run on there",
         )));
     }
@@ -121,8 +111,7 @@ fn look<'n>(facts: &Facts<'n>, networks: &'n [StorageNetwork<'n>]) -> Result<Loo
     let others = tables.seen.iter().flat_map(|(_, rows)| rows.iter());
     let others = others.filter(|row| !row.is_done() && !row.ip.is_empty() && !hosts.contains(row.ip.as_str()));
     let unbooked = unbooked(&books, rows.into_iter().chain(others));
-    let used = both(in_ceph(facts), in_pods(facts, &unbooked))?;
-    let (mut used, (in_pods, mut blind)) = used;
+    let (mut used, (in_pods, mut blind)) = both(in_ceph(facts), in_pods(facts, &unbooked))?;
     used.extend(in_pods);
     blind.extend(tables.blind);
     let all = suspects.iter().flatten().filter(|leak| !used.contains(&leak.address));
@@ -133,11 +122,10 @@ fn look<'n>(facts: &Facts<'n>, networks: &'n [StorageNetwork<'n>]) -> Result<Loo
     suspects.iter_mut().for_each(|leaks| leaks.retain(|leak| sure.contains(&(leak.pod, leak.address))));
     // Where an address may be in use and nobody can tell, no allocation is called a leak.
     if !blind.is_empty() || suspects.iter().all(Vec::is_empty) {
-        return Ok(Looked::Nothing(Answered::passed().blind(blind)));
+        return Ok(Err(Answered::passed().blind(blind)));
     }
-    let reservations: &[Reservation] =
-        if facts.installed(kinds::IP_RESERVATION)? { facts.list(None, Select::all())? } else { &[] };
-    Ok(Looked::Leaks(Leaks { books: books.into_iter().zip(suspects).collect(), reservations }))
+    let reservations = reservations(facts)?;
+    Ok(Ok(Leaks { books: books.into_iter().zip(suspects).collect(), reservations }))
 }
 
 /// Pods that may have an address without an allocation of their own.
@@ -157,8 +145,7 @@ fn in_ceph(facts: &Facts<'_>) -> Result<BTreeSet<IpAddr>, Gap> {
     let mons = mons.monmap.mons.iter().map(|mon| &mon.public_addrs);
     let active = filesystems.filesystems.iter().flat_map(|filesystem| filesystem.mdsmap.info.values());
     let mds = active.chain(&filesystems.standbys).map(|mds| &mds.addrs);
-    let all = osds.chain(mons).chain(mds).flat_map(|Addresses { addrvec }| addrvec);
-    let all: Vec<_> = all.collect();
+    let all: Vec<_> = osds.chain(mons).chain(mds).flat_map(|Addresses { addrvec }| addrvec).collect();
     if all.iter().any(|address| is_masked(&address.addr)) {
         let fact = Fact::Ceph { ns: facts.cluster()?.ns.clone(), command: CephCommand::OsdDump };
         return Err(Gap::Unknown(Unknown { fact, why: Why::Malformed("its addresses are masked".into()) }));
@@ -182,32 +169,28 @@ fn in_pods(facts: &Facts<'_>, rows: &[&PodRow]) -> Result<(BTreeSet<IpAddr>, Vec
     Ok((addresses, blind))
 }
 
-fn finding_of(ours: &str, book: &Book<'_>, leaks: &[Given<'_>], reservations: &[Reservation]) -> Finding {
+fn finding_of(book: &Book<'_>, leaks: &[Given<'_>], reservations: &[Reservation]) -> Finding {
     let severity = if book.is_full() { Severity::Warning } else { Severity::Info };
-    let object = book.object();
     let summary = say!(
         "the {} network {} still keeps {} for pods that no longer exist, {} first",
         book.network.role,
-        book.network.selection.full_name(),
+        book.network.name(),
         plural!(leaks.len(), "1 address", "{} addresses"),
         leaks.first().map_or("", |leak| leak.pod)
     );
-    let (ns, pool) = (&book.pool.metadata.namespace, &book.pool.metadata.name);
     let mut remedy = Remedy::guided(say!(
         "look again in ten minutes: what is still found then, with the same id and podref, is leaked. Remove each such allocation together with its reservation. If a patch fails, the allocation has changed: leave the reservation, too. whereabouts does the same: from 0.9.4 on by the Deployment {}, which an upgrade has to install ({}), before that at the times of cron-expression in its ConfigMap {}",
         RECONCILER,
         RECONCILER_MANIFEST,
         CONFIG
-    ))
-    .command(format!("kubectl rookdoctor diagnose -n {} --only NET015", ours))
-    .command(format!("kubectl -n {ns} get ippools.whereabouts.cni.cncf.io {pool} -o jsonpath='{{.spec.allocations}}'"));
+    ));
     let mut evidence = vec![book.counted()];
     for leak in leaks.iter().take(10) {
-        let (commands, seen) = release(book, leak, reservations);
-        remedy = commands.into_iter().fold(remedy, Remedy::command);
+        let (command, seen) = release(book, leak, reservations);
+        remedy = remedy.later("if it is still found in ten minutes", &command);
         evidence.extend(seen);
     }
-    Finding::new(severity, object, summary, remedy).evidence(evidence)
+    Finding::new(severity, book.object(), summary, remedy).evidence(evidence)
 }
 
 /// An allocation as it is remembered: the same place, container and pod.

@@ -2,9 +2,9 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 
-use super::{StorageNetwork, storage_networks};
+use super::{StorageNetwork, list, some_of, storage_networks};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::opr::failures::innermost;
 use crate::checks::opr::reconcile_failing::error_of_cluster;
 use crate::facts::{Facts, Gap, Settled};
@@ -80,12 +80,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// family given Ceph uses that one, however many addresses the NAD gives.
 fn nad_outside(network: &StorageNetwork<'_>, ranges: &[IpNet]) -> Option<IpNet> {
     let of_family = |a: &IpNet, b: &IpNet| a.addr().is_ipv4() == b.addr().is_ipv4();
-    let spans = network.attachment?.ipam().spans();
+    let spans = network.ipam().spans();
     let mut asked = spans.iter().filter(|span| ranges.iter().any(|range| of_family(range, &span.subnet)));
-    let held = |range: &IpNet, ip: IpAddr| range.contains(&ip);
-    asked
-        .find(|span| ![span.first, span.last].into_iter().all(|ip| ranges.iter().any(|range| held(range, ip))))
-        .map(|span| span.subnet)
+    let is_held = |ip: IpAddr| ranges.iter().any(|range| range.contains(&ip));
+    asked.find(|span| !is_held(span.first) || !is_held(span.last)).map(|span| span.subnet)
 }
 
 /// An OSD that is up with an address outside of the ranges, and the address.
@@ -97,12 +95,12 @@ fn osd_outside<'o>(osd: &'o Osd, role: &str, ranges: &[IpNet]) -> Option<(&'o Os
     (osd.up == 1 && !hosts.iter().any(|host| within(host))).then_some((osd, *known))
 }
 
-fn list(ranges: &[IpNet]) -> String {
-    ranges.iter().map(IpNet::to_string).collect::<Vec<_>>().join(", ")
-}
-
-fn edit(cluster: &CephCluster) -> String {
-    format!("kubectl -n {} edit cephcluster {}", cluster.metadata.namespace, cluster.metadata.name)
+/// A finding about the ranges of one role, whose remedy changes them.
+fn finding(cluster: &CephCluster, role: &str, ranges: &[IpNet], summary: Text, cure: Text) -> Finding {
+    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
+    let edit = format!("kubectl -n {} edit cephcluster {}", object.namespace, object.name);
+    let field = Evidence::field(&object, format!("spec.network.addressRanges.{role}"), list(ranges));
+    Finding::warning(object, summary, Remedy::guided(cure).command(edit)).evidence([field])
 }
 
 fn mismatch(
@@ -112,58 +110,36 @@ fn mismatch(
     network: &StorageNetwork<'_>,
     subnet: IpNet,
 ) -> Finding {
-    let full = network.selection.full_name();
     let summary = say!(
         "addressRanges.{} ({}) does not hold the addresses that {} gives (of {}): daemons find no address of theirs when they start",
         role,
         list(ranges),
-        full,
+        network.name(),
         subnet
     );
-    let remedy = Remedy::guided(say!(
-        "write {} into addressRanges.{}, or leave that out so that Rook finds the range itself",
-        subnet,
-        role
-    ));
-    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
-    let field = Evidence::field(&object, format!("spec.network.addressRanges.{role}"), list(ranges));
-    let ipam = Evidence::field(&network.object(), "spec.config ipam", subnet);
-    Finding::warning(object, summary, remedy.command(edit(cluster)))
-        .detail(role)
-        .at([network.place()])
-        .evidence([field, ipam])
+    let cure =
+        say!("write {} into addressRanges.{}, or leave that out so that Rook finds the range itself", subnet, role);
+    let finding = finding(cluster, role, ranges, summary, cure).detail(role);
+    finding.at([network.place()]).evidence([network.config("ipam", subnet)])
 }
 
 /// The range is right or is meant to be, and these still run with what was before.
 fn not_taken(cluster: &CephCluster, role: &str, ranges: &[IpNet], outside: &[(&Osd, &str)]) -> Finding {
-    let named: Vec<String> =
-        outside.iter().take(5).map(|(osd, address)| format!("osd.{} {address}", osd.osd)).collect();
-    let named = match outside.len() - named.len() {
-        0 => say!("{}", named.join(", ")),
-        more => say!("{} and {} more", named.join(", "), more),
-    };
+    let named = some_of(outside.iter().map(|(osd, address)| format!("osd.{} {address}", osd.osd)), 5);
     let summary = match outside.len() {
         1 => say!("1 OSD runs with an address outside of addressRanges.{} ({}): {}", role, list(ranges), named),
         count => {
             say!("{} OSDs run with an address outside of addressRanges.{} ({}): {}", count, role, list(ranges), named)
         }
     };
-    let remedy = Remedy::guided(say!(
+    let cure = say!(
         "see that the range is the one of the network that the nodes or the NAD have; if it is, restart these OSDs one failure domain at a time, each after ceph osd ok-to-stop"
-    ))
-    .command("ceph config dump")
-    .command(edit(cluster));
-    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
-    let field = Evidence::field(&object, format!("spec.network.addressRanges.{role}"), list(ranges));
-    let map = outside
-        .iter()
-        .take(5)
-        .map(|(osd, address)| Evidence::ceph("osd dump", format!("osd.{} up {address}", osd.osd)));
-    Finding::warning(object, summary, remedy)
+    );
+    let map = outside.iter().map(|(osd, address)| Evidence::ceph("osd dump", format!("osd.{} up {address}", osd.osd)));
+    finding(cluster, role, ranges, summary, cure)
         .detail(format!("{role}-osds"))
         .at(outside.iter().map(|(osd, _)| Place::daemon("osd", osd.osd)))
-        .evidence([field])
-        .evidence(map)
+        .evidence(map.take(5))
 }
 
 /// The operator did not get the ranges from its canary job.
@@ -173,7 +149,6 @@ fn canary(cluster: &CephCluster, networks: &[StorageNetwork<'_>], error: Evidenc
     }
     let of_role = |network: &&StorageNetwork<'_>| error.excerpt.contains(&format!("ceph \"{}\" network", network.role));
     let network = networks.iter().find(of_role);
-    let ns = &cluster.metadata.namespace;
     let reason = innermost(&error.excerpt).to_owned();
     let role = network.map_or("storage", |network| network.role);
     let summary = match network {
@@ -187,17 +162,11 @@ fn canary(cluster: &CephCluster, networks: &[StorageNetwork<'_>], error: Evidenc
             reason
         ),
     };
-    let remedy = Remedy::guided(say!(
-        "see why the pod of the canary job does not end; the operator will try again. If the network works, set addressRanges.{}: then no job is needed",
+    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
+    let remedy = Remedy::advice(say!(
+        "repair what keeps the pod of the canary job from ending; the operator will try again. If the network works, set addressRanges.{}: then no job is needed",
         role
-    ))
-    .command(format!("kubectl -n {ns} describe pods -l app=rook-ceph-network-canary"))
-    .command(format!("kubectl -n {ns} get events --field-selector reason=FailedCreatePodSandBox"));
-    Some(
-        Finding::warning(ObjectRef::of::<CephCluster>(&cluster.metadata), summary, remedy)
-            .detail("canary")
-            .at(network.map(StorageNetwork::place))
-            .since(error.at)
-            .evidence([error]),
-    )
+    ));
+    let finding = Finding::warning(object, summary, remedy).detail("canary").at(network.map(StorageNetwork::place));
+    Some(finding.since(error.at).evidence([error]))
 }

@@ -1,7 +1,7 @@
 use super::kept_by_cilium;
 use super::nad_host_local_shared::is_shared;
 use super::never_attached::never_attached;
-use super::{daemon_place, daemon_rows, storage_networks};
+use super::{daemon_place, daemon_rows, delete, list, multus_networks};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::ceph::ceph_command;
@@ -36,15 +36,12 @@ check! {
     /// # References
     /// multus-cni #1387, #1312.
     "NET016" "attachment-missing" Net,
-    needs: [Discovery, CephClusters, Nodes, NetworkAttachments, MonPods, MgrPods, MdsPods, RgwPods, OsdPods, Objects],
+    needs: [Discovery, CephClusters, Nodes, NetworkAttachments, MonPods, MgrPods, MdsPods, RgwPods, OsdPods, DaemonSets, Objects],
     breaks: Attached,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let (networks, (rows, nodes)) = both(storage_networks(facts), both(daemon_rows(facts), facts.nodes()))?;
-    if networks.is_empty() {
-        return Ok(Answered::NotApplicable("the cluster's network provider is not Multus"));
-    }
+    let (networks, (rows, nodes)) = both(multus_networks(facts), both(daemon_rows(facts), facts.nodes()))?;
     // What a lost node last said of its pods is old; they start again when it is back.
     let is_lost = |row: &PodRow| nodes.iter().any(|node| node.name == row.node && !node.is_ready());
     let shared: Vec<Selection> =
@@ -80,36 +77,30 @@ pub(crate) fn lacking(pod: &Pod) -> Option<Vec<Selection>> {
 }
 
 fn finding(cluster: &Cluster, pod: &Pod, lacking: &[Selection], shared: &[Selection]) -> Finding {
-    let (ns, name, node) = (&pod.metadata.namespace, &pod.metadata.name, &pod.spec.node_name);
-    let list = lacking.iter().map(Selection::full_name).collect::<Vec<_>>().join(", ");
+    let (name, node) = (&pod.metadata.name, &pod.spec.node_name);
     let severity = if pod.is_ready() { Severity::Warning } else { Severity::Critical };
     let summary = say!(
         "pod {} on {} asked for {} and runs without it: it started while Multus was not active there",
         name,
         node,
-        list
+        list(lacking.iter().map(Selection::full_name))
     );
     // A new pod gets a new address in each of its networks.
     let may_double = wanted_networks(pod).unwrap_or_default().iter().any(|network| shared.contains(network));
-    let remedy = match may_double {
-        true => say!(
-            "fix NET012 first, as the new pod may take an address that another has; then see that Multus is Ready on {}, then delete the pod; one at a time: a monitor only while the others hold the quorum, an OSD only when ceph osd ok-to-stop agrees",
-            node
-        ),
-        false => say!(
-            "see that Multus is Ready on {}, then delete the pod; one at a time: a monitor only while the others hold the quorum, an OSD only when ceph osd ok-to-stop agrees",
-            node
-        ),
+    let cure = say!(
+        "see that Multus is Ready on {}, then delete the pod; one at a time: a monitor only while the others hold the quorum, an OSD only when ceph osd ok-to-stop agrees",
+        node
+    );
+    let restart = match daemon_place(pod).as_ref().and_then(|place| place.as_daemon("osd")) {
+        Some(id) => format!("{} && {}", ceph_command(cluster, &format!("osd ok-to-stop {id}")), delete(pod)),
+        None => delete(pod),
     };
-    let remedy = Remedy::proved(remedy);
-    let remedy = if may_double { remedy.command("kubectl rookdoctor explain NET012") } else { remedy.auto() };
-    let ask = daemon_place(pod).and_then(|place| match place {
-        Place::Daemon(name) => {
-            name.strip_prefix("osd.").map(|id| ceph_command(cluster, &format!("osd ok-to-stop {id}")))
-        }
-        _ => None,
-    });
-    let remedy = ask.into_iter().fold(remedy, Remedy::command).command(format!("kubectl -n {ns} delete pod {name}"));
+    let remedy = if may_double {
+        Remedy::proved(say!("fix NET012 first, as the new pod may take an address that another has; then {}", cure))
+            .later("when NET012 is fixed", &restart)
+    } else {
+        Remedy::proved(cure).command(restart).auto()
+    };
     let object = ObjectRef::pod(pod);
     let annotation = |key: &str| pod.metadata.annotations.get(key).map_or("absent", String::as_str).to_owned();
     Finding::new(severity, object.clone(), summary, remedy)

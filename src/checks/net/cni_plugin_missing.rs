@@ -1,8 +1,7 @@
-use super::sandbox::{Blame, Failure, NO_PLUGIN, attachments, failures, quoted_after};
+use super::sandbox::{Blame, Failure, each_blamed, quoted_after};
 use crate::check;
-use crate::check::{Answered, Finding, Place, Remedy};
-use crate::facts::{Cluster, Facts, Gap, Settled, both};
-use crate::objects::multus::NetworkAttachment;
+use crate::check::{Answered, Finding, Remedy};
+use crate::facts::{Cluster, Facts, Gap};
 use crate::say;
 
 check! {
@@ -30,49 +29,18 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let cluster = facts.cluster()?;
-    let (failures, attachments) = both(failures(facts), attachments(facts).settled())?;
-    // They only tell which network it is.
-    let attachments = attachments.unwrap_or_default();
-    let blind = failures.blind.clone();
-    let guilty = failures.blamed_on(Blame::PluginMissing);
-    let findings = guilty.map(|failure| finding(cluster, &failure, attachments)).collect();
-    Ok(Answered::judged(findings).blind(blind))
+    each_blamed(facts, Blame::PluginMissing, |cluster, failure, _| finding(cluster, failure))
 }
 
-fn finding(cluster: &Cluster, failure: &Failure<'_>, attachments: &[NetworkAttachment]) -> Finding {
-    let (node, name) = (failure.node_name(), &failure.node);
-    let named = quoted_after(&failure.error, NO_PLUGIN);
-    let plugin = named.unwrap_or("of the network");
-    let plugin_said = named.map_or_else(|| say!("of the network"), |plugin| say!("{}", plugin));
-    let summary = say!("{} has no CNI plugin {}: {} cannot start there", node, plugin_said, failure.victims(cluster));
-    let mut remedy = if is_reference(plugin) {
-        Remedy::guided(say!(
-            "install the reference CNI plugins on {} into the directory of the message, of the release that the other nodes have",
-            node
-        ))
-    } else {
-        Remedy::guided(say!(
-            "see that the DaemonSet that brings {} has a pod on {} that runs, and delete that pod to have it copy the binary again",
-            plugin_said,
-            node
-        ))
-    };
-    if !failure.node.is_empty() {
-        remedy = remedy
-            .command(format!("kubectl debug node/{name} -it --image=busybox -- ls /host/opt/cni/bin"))
-            .command(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={name}"));
-    }
-    failure
-        .finding(cluster, failure.object(), summary, remedy)
-        .detail(plugin)
-        .at(failure.network(attachments).map(|nad| Place::Network(nad.full_name())))
-}
-
-/// What the release of containernetworking/plugins holds.
-fn is_reference(plugin: &str) -> bool {
-    const MAIN: &[&str] = &["bridge", "dummy", "host-device", "ipvlan", "loopback", "macvlan", "ptp", "tap", "vlan"];
-    const OTHER: &[&str] =
-        &["bandwidth", "dhcp", "firewall", "host-local", "portmap", "sbr", "static", "tuning", "vrf"];
-    MAIN.contains(&plugin) || OTHER.contains(&plugin)
+/// Where the plugin comes from depends on which it is and on the distribution: knowledge has a message for each.
+fn finding(cluster: &Cluster, failure: &Failure<'_>) -> Finding {
+    let node = failure.node_name();
+    let named = quoted_after(&failure.error, "failed to find plugin ");
+    let plugin = named.map_or_else(|| say!("of the network"), |plugin| say!("{}", plugin));
+    let summary = say!("{} has no CNI plugin {}: {} cannot start there", node, plugin, failure.victims(cluster));
+    let remedy = Remedy::advice(say!(
+        "install the plugin on {} into the directory of the message, of the release that the other nodes have; if a DaemonSet brings it, delete its pod there to have it copy the binary again",
+        node
+    ));
+    failure.finding(cluster, failure.object(), summary, remedy).detail(named.unwrap_or("of the network"))
 }

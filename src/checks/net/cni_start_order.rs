@@ -2,10 +2,11 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::sandbox::{Blame, WAITING, failures};
-use super::{down, last_words, multus_daemon_sets, multus_pods};
+use super::agent::{self, down};
+use super::sandbox::{Blame, failures};
+use super::{last_words, multus_daemon_sets, multus_pods};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::{ConfigMap, ContainerStatus, DaemonSet};
@@ -40,6 +41,8 @@ check! {
     breaks: Multus,
 }
 
+/// What Multus says while the file that its readiness indicator names is absent; the path follows.
+const WAITING: &str = "still waiting for readinessindicatorfile @ ";
 /// What thin Multus says, before the folder, when the default CNI has left no configuration there; it then ends.
 const NO_CONFIG: &str = "cannot find valid master CNI config in ";
 
@@ -48,7 +51,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if daemon_sets.is_empty() {
         return Ok(Answered::NotApplicable("there is no DaemonSet of Multus"));
     }
-    let indicators = facts.each(daemon_sets, |facts, daemon_set| indicator(facts, daemon_set));
+    let indicators = facts.each(daemon_sets, |facts, daemon_set| unordered(facts, daemon_set));
     let ((down, failures), indicators) = both(both(down(facts, pods.iter().copied()), failures(facts)), indicators)?;
     let mut blind = [down.blind, failures.blind.clone(), indicators.blind].concat();
     let mut waiting: BTreeMap<&str, Vec<Evidence>> = BTreeMap::new();
@@ -71,13 +74,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         waiting.entry(&row.node).or_default().extend(words);
     }
     blind.extend(said.blind);
-    let held: Vec<_> = failures.blamed_on(Blame::DefaultNetwork).collect();
-    for failure in &held {
-        waiting.entry(&failure.node).or_default().extend(failure.events.iter().take(1).map(|it| Evidence::event(it)));
+    for failure in failures.blamed_on(Blame::DefaultNetwork) {
+        waiting.entry(&failure.node).or_default().extend(failure.quoted(1));
     }
     waiting.retain(|_, evidence| !evidence.is_empty());
     let mut findings: Vec<Finding> = waiting.into_iter().map(|(node, evidence)| waits(&pods, node, evidence)).collect();
-    findings.extend(indicators.seen.iter().filter_map(|(daemon_set, indicator)| unordered(daemon_set, indicator)));
+    findings.extend(indicators.seen.into_iter().filter_map(|(_, finding)| finding));
     Ok(Answered::judged(findings).blind(blind))
 }
 
@@ -104,15 +106,9 @@ fn waits(pods: &[&PodRow], node: &str, evidence: Vec<Evidence>) -> Finding {
             ),
         ),
     };
-    let remedy =
-        Remedy::guided(fix).command(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}"));
-    let object = pods.iter().find(|row| row.node == node).map_or_else(
-        || ObjectRef::node(node),
-        |row| {
-            let owner = row.name.rsplit_once('-').map_or(row.name.as_str(), |(owner, _)| owner);
-            ObjectRef::pod_row(row, &row.ns, format!("{owner}@{node}"))
-        },
-    );
+    let remedy = Remedy::advice(fix);
+    let object =
+        pods.iter().find(|row| row.node == node).map_or_else(|| ObjectRef::node(node), |row| agent::object(row));
     Finding::new(severity, object, summary, remedy).at([Place::node(node)]).evidence(evidence)
 }
 
@@ -126,37 +122,36 @@ fn waited_for(text: &str) -> Option<&str> {
     Some(text.split_once(WAITING)?.1.split(". pollimmediate").next()?.trim())
 }
 
-/// What Multus waits for before it serves.
-enum Indicator {
-    File(String),
-    /// Nothing, and where that was read.
-    Nothing(Evidence),
-    /// It is set in a way that is not known here.
-    Elsewhere,
-}
-
-/// Thin Multus takes it as an argument, the thick one from its ConfigMap.
-fn indicator(facts: &Facts<'_>, daemon_set: &DaemonSet) -> Result<Indicator, Gap> {
-    let spec = &daemon_set.spec.template.spec;
+/// Multus waits for nothing before it serves, or for a file that says nothing of this boot. Thin Multus takes it as an
+/// argument, the thick one from its ConfigMap; where it is set in a way that is not known here, nothing is said.
+fn unordered(facts: &Facts<'_>, daemon_set: &DaemonSet) -> Result<Option<Finding>, Gap> {
+    let (object, spec) = (ObjectRef::of::<DaemonSet>(&daemon_set.metadata), &daemon_set.spec.template.spec);
     const FLAG: &str = "--readiness-indicator-file";
     if let Some(file) = spec.containers.iter().find_map(|container| container.flag(FLAG)).filter(|it| !it.is_empty()) {
-        return Ok(Indicator::File(file.to_owned()));
+        return Ok(outliving(object, file));
     }
     let mut words = spec.containers.iter().flat_map(|container| container.command.iter().chain(&container.args));
     if words.any(|word| word.contains("readiness-indicator-file")) {
-        return Ok(Indicator::Elsewhere);
+        return Ok(None);
     }
-    let names = spec.volumes.iter().filter_map(|volume| Some(volume.config_map.as_ref()?.name.as_str()));
-    let Some(name) = names.into_iter().find(|name| name.contains("multus")) else { return Ok(Indicator::Elsewhere) };
-    let ns = &daemon_set.metadata.namespace;
-    let Some(map) = facts.object::<ConfigMap>(ns, name)? else { return Ok(Indicator::Elsewhere) };
-    let Some((_, text)) = map.data.iter().find(|(_, text)| text.to_lowercase().contains("readinessindicator")) else {
-        let object = ObjectRef::of::<ConfigMap>(&map.metadata);
-        return Ok(Indicator::Nothing(Evidence::field(&object, "data", "no readinessindicatorfile")));
+    let mut names = spec.volumes.iter().filter_map(|volume| Some(volume.config_map.as_ref()?.name.as_str()));
+    let Some(name) = names.find(|name| name.contains("multus")) else { return Ok(None) };
+    let Some(map) = facts.object::<ConfigMap>(&object.namespace, name)? else { return Ok(None) };
+    let Some(text) = map.data.values().find(|text| text.to_lowercase().contains("readinessindicator")) else {
+        let summary =
+            say!("Multus has no readiness indicator: after a boot pods fail to start until the default network is up");
+        let seen = Evidence::field(&ObjectRef::of::<ConfigMap>(&map.metadata), "data", "no readinessindicatorfile");
+        return Ok(Some(hint(object, summary, seen)));
     };
-    let config: Option<Value> = serde_json::from_str(text).ok();
-    let file = config.as_ref().and_then(|config| config.get("readinessindicatorfile")).and_then(Value::as_str);
-    Ok(file.map_or(Indicator::Elsewhere, |file| Indicator::File(file.to_owned())))
+    let config: Value = serde_json::from_str(text).unwrap_or_default();
+    Ok(config.get("readinessindicatorfile").and_then(Value::as_str).and_then(|file| outliving(object, file)))
+}
+
+fn outliving(object: ObjectRef, file: &str) -> Option<Finding> {
+    let summary =
+        say!("the readiness indicator of Multus, {}, outlives a reboot, so it does not hold pods back after one", file);
+    let seen = Evidence::field(&object, "readiness indicator", file);
+    (!ends_with_the_boot(file)).then(|| hint(object, summary, seen))
 }
 
 /// What a boot removes: the host's `/run` under any of the paths that Multus sees it by.
@@ -165,26 +160,11 @@ fn ends_with_the_boot(file: &str) -> bool {
     ["/run/", "/var/run/", "/tmp/"].iter().any(|folder| file.starts_with(folder))
 }
 
-fn unordered(daemon_set: &DaemonSet, indicator: &Indicator) -> Option<Finding> {
-    let object = ObjectRef::of::<DaemonSet>(&daemon_set.metadata);
-    let (summary, evidence) = match indicator {
-        Indicator::File(file) if !ends_with_the_boot(file) => (
-            say!(
-                "the readiness indicator of Multus, {}, outlives a reboot, so it does not hold pods back after one",
-                file
-            ),
-            Evidence::field(&object, "readiness indicator", file),
-        ),
-        Indicator::Nothing(evidence) => (
-            say!("Multus has no readiness indicator: after a boot pods fail to start until the default network is up"),
-            evidence.clone(),
-        ),
-        _ => return None,
-    };
+fn hint(object: ObjectRef, summary: Text, evidence: Evidence) -> Finding {
     let remedy = Remedy::advice(say!(
         "optional: name a file below /run that the default CNI makes when it serves (Kube-OVN: its socket kube-ovn-daemon.sock), as Multus sees it"
     ));
-    Some(Finding::info(object, summary, remedy).detail("indicator").evidence([evidence]))
+    Finding::info(object, summary, remedy).detail("indicator").evidence([evidence])
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use std::ops::Range;
 use ipnet::IpNet;
 use serde_json::json;
 
-use super::{StorageNetwork, daemon_rows, nad_host_local_shared};
+use super::{StorageNetwork, daemon_rows, list, nad_host_local_shared};
 use crate::check::Text;
 use crate::checks::ceph::held::held;
 use crate::checks::csi::plugins;
@@ -16,7 +16,6 @@ use crate::json_text::{Part, replaced};
 use crate::lang::clauses;
 use crate::objects::multus::{NetworkAttachment, NetworkAttachmentSpec, Plugin, Route, default_routes, has_way_out};
 use crate::say;
-use crate::shell::quoted;
 
 /// What can be done about the default routes of a NAD.
 pub(crate) struct Repair {
@@ -38,9 +37,8 @@ pub(crate) fn repair(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<
     let Some(nad) = network.attachment else {
         return Ok(Repair { config: None, instead: Vec::new(), reasons: vec![say!("there is no such NAD")] });
     };
-    let held = held(facts).settled();
-    let (held, (outside, rows)) =
-        both(held, both(outside(facts, network, nad).settled(), daemon_rows(facts).settled()))?;
+    let others = both(outside(facts, network).settled(), daemon_rows(facts).settled());
+    let (held, (outside, rows)) = both(held(facts).settled(), others)?;
     let mut reasons = Vec::new();
     let unseen = |unknown: &Unknown| {
         say!("it cannot be seen whether this is safe ({}: {})", unknown.fact.text(), unknown.why.text())
@@ -56,20 +54,17 @@ pub(crate) fn repair(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<
     match rows {
         Ok(rows) if nad_host_local_shared::is_shared(network, &rows) => reasons.push(say!(
             "fix NET012 on {} before any restart: each pod that restarts takes the next address of its node, and two pods get the same one",
-            network.selection.full_name()
+            network.name()
         )),
         Ok(_) => {}
         Err(unknown) => reasons.push(unseen(&unknown)),
     }
-    let instead = match outside {
-        Ok(ranges) => ranges,
-        Err(unknown) => {
-            reasons.push(unseen(&unknown));
-            Vec::new()
-        }
-    };
+    let instead = outside.unwrap_or_else(|unknown| {
+        reasons.push(unseen(&unknown));
+        Vec::new()
+    });
     if !instead.is_empty() {
-        let within = subnets(nad);
+        let within = subnets(network);
         let within = if within.is_empty() { say!("it") } else { say!("{}", list(&within)) };
         reasons.push(say!(
             "hosts outside the network ({}) may reach its daemons by that route: the commands replace it with routes to them, which are not needed if every host that mounts volumes has an address in {}",
@@ -84,34 +79,17 @@ pub(crate) fn repair(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<
     Ok(Repair { config, instead, reasons })
 }
 
-pub(crate) fn list(ranges: &[IpNet]) -> String {
-    ranges.iter().map(IpNet::to_string).collect::<Vec<_>>().join(", ")
-}
-
-/// The command that gives the NAD this configuration.
-pub(crate) fn patch_command(network: &StorageNetwork<'_>, config: &str) -> String {
-    let patch = json!({"spec": {"config": config}}).to_string();
-    let (ns, name) = (&network.selection.ns, &network.selection.name);
-    format!("kubectl -n {ns} patch net-attach-def {name} --type=merge -p {}", quoted(&patch))
-}
-
-fn subnets(nad: &NetworkAttachment) -> Vec<IpNet> {
-    nad.plugins().unwrap_or_default().iter().flat_map(|plugin| plugin.ipam.subnets()).collect()
+fn subnets(network: &StorageNetwork<'_>) -> Vec<IpNet> {
+    network.plugins().iter().flat_map(|plugin| plugin.ipam.subnets()).collect()
 }
 
 /// Ranges outside of the network whose way to its daemons the default route may be: of the hosts where CSI mounts
 /// from the hosts' network, and those that the CephCluster gives.
-fn outside(facts: &Facts<'_>, network: &StorageNetwork<'_>, nad: &NetworkAttachment) -> Result<Vec<IpNet>, Gap> {
+fn outside(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<Vec<IpNet>, Gap> {
     let (cluster, (plugins, nodes)) = both(facts.ceph_cluster(), both(plugins(facts), facts.nodes()))?;
-    let specific: Vec<IpNet> = nad
-        .plugins()
-        .unwrap_or_default()
-        .iter()
-        .flat_map(|plugin| &plugin.ipam.routes)
-        .filter(|route| !route.is_default())
-        .filter_map(|route| route.dst.parse().ok())
-        .collect();
-    let within: Vec<IpNet> = subnets(nad).into_iter().chain(specific.iter().copied()).collect();
+    let routes = network.plugins().into_iter().flat_map(|plugin| plugin.ipam.routes);
+    let specific: Vec<IpNet> = routes.filter(|it| !it.is_default()).filter_map(|it| it.dst.parse().ok()).collect();
+    let within: Vec<IpNet> = subnets(network).into_iter().chain(specific.iter().copied()).collect();
     let on_host = plugins.iter().any(|plugin| plugin.is_node_plugin() && plugin.template.spec.host_network);
     // Only the public network is the hosts', and who wrote specific routes has thought of them.
     let hosts = nodes.iter().filter(|_| on_host && network.role == "public" && specific.is_empty());

@@ -3,13 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::StorageNetwork;
-use super::whereabouts::{Book, Given, books, release};
+use super::whereabouts::{Given, books, release, reservations};
 use crate::check::{Evidence, Text};
-use crate::facts::{Facts, Gap, Select, kinds};
+use crate::facts::{Facts, Gap};
 use crate::lang::listed;
 use crate::objects::kube::Pod;
 use crate::objects::multus::{NetworkAttachment, Selection};
-use crate::objects::whereabouts::Reservation;
 use crate::{plural, say};
 
 /// Addresses that are kept for nobody.
@@ -25,16 +24,13 @@ pub(super) struct Idle {
 /// So many are named with their commands.
 const SHOWN: usize = 10;
 
-/// A pod by namespace and name.
-pub(super) type PodName<'p> = (&'p str, &'p str);
-
 /// What a network keeps for pods that are gone, and for earlier sandboxes of the pods that wait for an address of it:
 /// a pod without a sandbox has no use for one. None where a node is lost, which may still run such a sandbox. What the
 /// storage networks keep for pods that are gone NET015 tells, which also asks Ceph whether it knows the address.
 pub(super) fn idle(
     facts: &Facts<'_>,
     network: &NetworkAttachment,
-    waiting: &BTreeSet<PodName<'_>>,
+    waiting: &BTreeSet<(&str, &str)>,
     with_gone: bool,
 ) -> Result<Option<Idle>, Gap> {
     let selection = Selection { ns: network.metadata.namespace.clone(), name: network.metadata.name.clone() };
@@ -43,8 +39,7 @@ pub(super) fn idle(
     if books.is_empty() || !facts.nodes()?.iter().all(|node| node.is_ready()) {
         return Ok(None);
     }
-    let reservations: &[Reservation] =
-        if facts.installed(kinds::IP_RESERVATION)? { facts.list(None, Select::all())? } else { &[] };
+    let reservations = reservations(facts)?;
     let (mut own, mut gone, mut first) = (0, 0, "");
     let (mut commands, mut evidence) = (Vec::new(), Vec::new());
     for book in &books {
@@ -56,7 +51,7 @@ pub(super) fn idle(
         first = absent.first().map_or(first, |given| given.pod);
         for given in waits.iter().chain(&absent).take(SHOWN) {
             let (how, seen) = release(book, given, reservations);
-            commands.extend(how);
+            commands.push(how);
             evidence.extend(seen);
         }
     }
@@ -65,7 +60,7 @@ pub(super) fn idle(
     });
     let gone = (gone > 0).then(|| say!("{} for pods that no longer exist, such as {}", gone, first));
     let holders: Vec<Text> = own.into_iter().chain(gone).collect();
-    let size = books.iter().map(|book: &Book<'_>| book.span.size()).sum();
+    let size = books.iter().map(|book| book.span.size()).sum();
     Ok((!holders.is_empty()).then(|| Idle { size, holders: say!("{}", listed(holders)), commands, evidence }))
 }
 

@@ -3,15 +3,14 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 
-use super::{StorageNetwork, storage_networks};
+use super::{StorageNetwork, edit_nad, list, storage_networks};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::ceph::ceph_command;
 use crate::checks::csi::errors::Cause;
 use crate::checks::csi::mount_failing::{Failing, failing_mounts};
 use crate::checks::csi::plugins;
 use crate::facts::tables::NodeRow;
-use crate::facts::{Cluster, Facts, Gap, both};
+use crate::facts::{Facts, Gap, both};
 use crate::objects::ceph::Status;
 use crate::objects::kube::Event;
 use crate::objects::multus::{NetworkAttachment, Plugin};
@@ -73,10 +72,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let plugin_is_sick = |node: &str| {
         rows.iter().any(|row| row.node == node && !row.is_well() && on_host.iter().any(|plugin| plugin.owns(row)))
     };
-    let cluster = facts.cluster()?;
     let found = hanging.iter().filter_map(|(name, group)| {
         let node = nodes.iter().find(|node| node.name == *name && node.is_ready() && !plugin_is_sick(name))?;
-        Some(finding(cluster, public, nad, node, group))
+        Some(finding(public, nad, node, group))
     });
     Ok(Answered::judged(found.collect()).blind(mounts.blind))
 }
@@ -99,20 +97,14 @@ fn tells_no_way(nad: &NetworkAttachment, address: &str) -> bool {
     layer_two && !routes && !subnets.is_empty() && !subnets.iter().any(|subnet| subnet.contains(&address))
 }
 
-fn finding(
-    cluster: &Cluster,
-    public: &StorageNetwork<'_>,
-    nad: &NetworkAttachment,
-    node: &NodeRow,
-    group: &[&Failing<'_>],
-) -> Finding {
+fn finding(public: &StorageNetwork<'_>, nad: &NetworkAttachment, node: &NodeRow, group: &[&Failing<'_>]) -> Finding {
     let no_way = tells_no_way(nad, &node.address);
-    let (object, name) = (public.object(), &node.name);
+    let name = &node.name;
     let (severity, summary) = if no_way {
         let summary = say!(
             "mounts on {} hang though Ceph serves: the public network {} has no route to the node's address {}, and CSI mounts in the host's network",
             name,
-            public.selection.full_name(),
+            public.name(),
             node.address
         );
         (Severity::Warning, summary)
@@ -120,26 +112,26 @@ fn finding(
         let summary = say!(
             "mounts on {} hang though Ceph serves: CSI mounts in the host's network, so see whether the host has an address and a route in the public network {}",
             name,
-            public.selection.full_name()
+            public.name()
         );
         (Severity::Info, summary)
     };
-    let (ns, nad_name) = (&public.selection.ns, &public.selection.name);
+    let subnets = list(public.ipam().subnets().first());
+    let range = if subnets.is_empty() { "<range of the pods>" } else { &subnets };
     let remedy = Remedy::proved(say!(
-        "see on {} whether it reaches a public address of an OSD. If not, give the host an interface (with macvlan a shim) with an address and a permanent route to the pods' range, and the NAD a route to the hosts' range. Then restart the OSDs, one failure domain at a time: they take the new route",
+        "see on {} whether it has a route into the public network. If not, give the host an interface (with macvlan a shim) with an address and a permanent route to the pods' range, and the NAD a route to the hosts' range. Then restart the OSDs, one failure domain at a time: they take the new route",
         name
     ))
-    .command(ceph_command(cluster, "osd dump"))
     .command(format!("kubectl debug node/{name} -it --profile=sysadmin --image=busybox -- ip route"))
-    .later("if the host lacks the route, until its next boot", &format!("ip route add <range of the pods> dev <interface>  # on {name}"))
-    .later("to add the range of the hosts to ipam.routes", &format!("kubectl -n {ns} edit net-attach-def {nad_name}"));
+    .later("if the host lacks the route, until its next boot", &format!("ip route add {range} dev <interface>  # on {name}"))
+    .later("to add the range of the hosts to ipam.routes", &edit_nad(&public.selection.ns, &public.selection.name));
     let events: Vec<&Event> = group.iter().flat_map(|failing| failing.events.iter().copied()).collect();
     Finding::new(severity, ObjectRef::node(name), summary, remedy)
-        .also([object.clone()])
+        .also([public.object()])
         .at([Place::node(name), public.place()])
         .since(events.iter().filter_map(|event| event.first_seen()).min())
         .evidence(events.iter().take(3).map(|event| Evidence::event(event)))
-        .evidence([Evidence::field(&object, "spec.config", nad.spec.config.split_whitespace().collect::<String>())])
+        .evidence([public.quoted()])
 }
 
 #[cfg(test)]

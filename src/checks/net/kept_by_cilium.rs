@@ -1,5 +1,6 @@
 //! Pods without their storage network because Cilium keeps the CNI configuration of the nodes for itself.
 
+use super::multus_daemon_sets;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Settled};
 use crate::objects::kube::ConfigMap;
@@ -25,7 +26,14 @@ pub(super) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     ))
     .command(r#"kubectl -n kube-system patch configmap cilium-config --type merge -p '{"data":{"cni-exclusive":"false"}}'"#)
     .command("kubectl -n kube-system rollout restart daemonset cilium");
-    let remedy = commands.into_iter().fold(remedy, Remedy::command);
+    let remedy = multus_daemon_sets(facts)?.iter().fold(remedy, |remedy, set| {
+        let restart = format!("kubectl -n {} rollout restart daemonset {}", set.metadata.namespace, set.metadata.name);
+        remedy.later("when its agents are Ready", &restart)
+    });
+    let remedy = commands.into_iter().fold(remedy, |remedy, command| match command.starts_with('#') {
+        true => remedy.command(command),
+        false => remedy.later("when Multus is Ready again", &command),
+    });
     let seen = Evidence::field(&ObjectRef::of::<ConfigMap>(&config.metadata), "data.cni-exclusive", "true");
     Ok(Finding { summary, remedy, ..finding }.evidence([seen]))
 }

@@ -2,17 +2,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::{StorageNetwork, daemon_place, storage_networks};
+use super::{StorageNetwork, daemon_place, delete, edit_nad, list, multus_networks, overlap};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::ceph::osds_of;
 use crate::checks::osd::{OsdPods, by_osd};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, both, kinds};
+use crate::facts::{Facts, Gap, both};
 use crate::lang::listed;
 use crate::objects::ceph::Health;
 use crate::objects::kube::Pod;
-use crate::objects::multus::{NETWORK_STATUS, NetworkAttachment, Plugin, interfaces};
+use crate::objects::multus::{NETWORK_STATUS, NetworkAttachment, Plugin};
 use crate::say;
 
 check! {
@@ -47,10 +47,7 @@ const SIGNS: &[&str] = &["OSD_SLOW_PING_TIME_FRONT", "OSD_SLOW_PING_TIME_BACK", 
 type Sizes<'s> = BTreeMap<u64, Vec<&'s Pod>>;
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let networks = storage_networks(facts)?;
-    if networks.is_empty() {
-        return Ok(Answered::NotApplicable("the cluster's network provider is not Multus"));
-    }
+    let networks = multus_networks(facts)?;
     let (health, attachments) = both(facts.ceph_health(), facts.network_attachments())?;
     let suspicious = SIGNS.iter().find_map(|code| health.raised(code));
     let slow = SIGNS[..2].iter().any(|code| health.raised(code).is_some());
@@ -86,10 +83,7 @@ fn sample<'r>(rows: &'r [PodRow], health: &Health) -> Vec<&'r PodRow> {
 fn sizes<'s>(network: &StorageNetwork<'_>, pods: &[&'s Pod]) -> Sizes<'s> {
     let mut sizes = Sizes::new();
     for pod in pods {
-        // A status that cannot be read tells nothing of the size.
-        let all = interfaces(pod).ok().flatten().unwrap_or_default();
-        let it = all.iter().find(|interface| interface.name == network.selection.full_name());
-        if let Some(mtu) = it.and_then(|interface| interface.mtu.as_u64()).filter(|mtu| *mtu > 0) {
+        if let Some(mtu) = network.interface_of(pod).and_then(|it| it.mtu.as_u64()).filter(|mtu| *mtu > 0) {
             sizes.entry(mtu).or_default().push(pod);
         }
     }
@@ -104,24 +98,24 @@ fn apart(network: &StorageNetwork<'_>, sizes: &Sizes<'_>) -> Finding {
     let wrong = || {
         sizes.iter().filter(|(mtu, _)| **mtu != right).flat_map(|(mtu, pods)| pods.iter().map(move |pod| (mtu, *pod)))
     };
-    let list = wrong().map(|(mtu, pod)| say!("{} on {} has {}", pod.stable_name(), pod.spec.node_name, mtu));
+    let others = wrong().map(|(mtu, pod)| say!("{} on {} has {}", pod.stable_name(), pod.spec.node_name, mtu));
     let summary = say!(
         "the MTU differs along the {} network {}: {}, the others {}",
         network.role,
-        network.selection.full_name(),
-        listed(list),
+        network.name(),
+        listed(others),
         right
     );
     let mut remedy = Remedy::proved(say!(
         "set one MTU along the network: on the hosts' interface, the switch and the NAD; then delete the pods that have another, one failure domain at a time and only when ceph osd ok-to-stop agrees"
     ));
     for (_, pod) in wrong().take(4) {
-        remedy = remedy.command(format!("kubectl -n {} delete pod {}", pod.metadata.namespace, pod.metadata.name));
+        remedy = remedy.later("when ceph osd ok-to-stop agrees and the one before is back", &delete(pod));
     }
     let shown = sizes.values().filter_map(|pods| pods.first());
-    Finding::warning(network.object(), summary, remedy)
+    network
+        .finding(Severity::Warning, summary, remedy)
         .also(wrong().map(|(_, pod)| ObjectRef::pod(pod)))
-        .at([network.place()])
         .at(wrong().filter_map(|(_, pod)| daemon_place(pod)))
         .evidence(shown.map(|pod| {
             let status = pod.metadata.annotations.get(NETWORK_STATUS).map_or("", String::as_str);
@@ -139,35 +133,24 @@ fn beside(network: &StorageNetwork<'_>, attachments: &[NetworkAttachment], sever
         .filter_map(|other| Some((other, mtu(other)?)))
         .filter(|(_, mtu)| *mtu != ours)
         .collect();
-    let names: Vec<String> = others.iter().map(|(other, mtu)| format!("{} ({mtu})", other.full_name())).collect();
-    if names.is_empty() {
+    if others.is_empty() {
         return None;
     }
-    let object = network.object();
     let summary = say!(
         "the {} network {} has an MTU of {}, unlike {} on the same interface and addresses",
         network.role,
-        network.selection.full_name(),
+        network.name(),
         ours,
-        names.join(", ")
+        list(others.iter().map(|(other, mtu)| format!("{} ({mtu})", other.full_name())))
     );
     let remedy = Remedy::proved(say!(
         "give the NADs of one network one MTU, that of the hosts' interface and the switch; pods take it when they restart"
     ));
-    let remedy = others.iter().fold(remedy, |remedy, (other, _)| {
-        remedy.command(format!("kubectl -n {} edit net-attach-def {}", other.metadata.namespace, other.metadata.name))
-    });
-    let evidence = |nad: &NetworkAttachment, mtu: u64| {
-        let object = ObjectRef::new(kinds::NETWORK_ATTACHMENT, &nad.metadata.namespace, &nad.metadata.name);
-        Evidence::field(&object, "spec.config mtu", mtu)
-    };
-    Some(
-        Finding::new(severity, object, summary, remedy)
-            .detail("nad")
-            .at([network.place()])
-            .evidence([evidence(nad, ours)])
-            .evidence(others.iter().map(|(other, mtu)| evidence(other, *mtu))),
-    )
+    let edits = others.iter().map(|(other, _)| edit_nad(&other.metadata.namespace, &other.metadata.name));
+    let all = [(nad, ours)].into_iter().chain(others.iter().copied());
+    let seen =
+        all.map(|(it, mtu)| Evidence::field(&ObjectRef::of::<NetworkAttachment>(&it.metadata), "spec.config mtu", mtu));
+    Some(network.finding(severity, summary, edits.fold(remedy, Remedy::command)).detail("nad").evidence(seen))
 }
 
 /// The size that a NAD sets; without one an interface takes that of its master. A later plugin has the last word.
@@ -185,8 +168,7 @@ fn are_one_network(a: &NetworkAttachment, b: &NetworkAttachment) -> bool {
         Some((name.to_owned(), plugin.vlan.as_u64().unwrap_or_default()))
     };
     let (mine, theirs) = (a.ipam.subnets(), b.ipam.subnets());
-    let overlap = mine.iter().any(|mine| theirs.iter().any(|it| it.contains(mine) || mine.contains(it)));
-    link(&a).is_some() && link(&a) == link(&b) && overlap
+    link(&a).is_some() && link(&a) == link(&b) && mine.iter().any(|mine| theirs.iter().any(|it| overlap(it, mine)))
 }
 
 #[cfg(test)]

@@ -1,16 +1,13 @@
-use std::collections::{BTreeMap, BTreeSet};
-
+use super::agent::{self, by_its_owner, down, fail_everywhere, fails_anew, how, killed, undone, unreached};
 use super::multus_fails::{evicted, rolled_out};
 use super::multus_init_crash::init_crash;
-use super::sandbox::{Blame, Failure, failures, is_settled};
-use super::{down, fail_everywhere, fails_anew, is_out_of_memory, multus_pods, status_evidence, trouble, undone};
+use super::sandbox::{Blame, Failure, failures};
+use super::{delete, multus_pods};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::check::{Answered, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::node::memory_limit_too_small::more_memory;
-use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
-use crate::objects::kube::{ContainerStatus, Pod};
-use crate::products::multus::DAEMON_SET;
+use crate::objects::kube::Pod;
 use crate::say;
 
 check! {
@@ -47,81 +44,46 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable("there are no Multus pods"));
     }
     let (down, failures) = both(down(facts, pods.iter().copied()), failures(facts))?;
-    let mut blind = down.blind;
-    blind.extend(failures.blind.iter().cloned());
-    let mut refused: BTreeMap<String, Failure<'_>> = BTreeMap::new();
-    for failure in failures.blamed_on(Blame::Multus) {
-        refused.entry(failure.node.clone()).or_insert(failure);
-    }
-    let mut findings = Vec::new();
-    let (mut replaced, mut told) = (Vec::new(), BTreeSet::new());
+    let mut refused = failures.by_node(Blame::Multus);
     // A daemon that its init container keeps from starting is NET002's.
-    let failing: Vec<_> = down.seen.iter().copied().filter(|(_, pod)| init_crash(pod).is_none()).collect();
-    for (finding, names) in rolled_out(facts, &failing)? {
-        replaced.push(finding);
-        told.extend(names);
-    }
+    let failing: Vec<&Pod> = down.seen.iter().map(|(_, pod)| *pod).filter(|pod| init_crash(pod).is_none()).collect();
+    let replaced = rolled_out(facts, &failing)?;
+    let is_told = |pod: &Pod| replaced.iter().any(|finding| finding.objects.contains(&ObjectRef::pod(pod)));
     let everywhere = fail_everywhere(&down.seen, &pods);
-    for (_, pod) in &down.seen {
-        let refused = refused.remove(&pod.spec.node_name);
-        if init_crash(pod).is_none() && !told.contains(pod.metadata.name.as_str()) {
-            let event = refused.as_ref().and_then(|failure| failure.events.first()).map(|event| Evidence::event(event));
-            let evicted = evicted(pod).map(|finding| finding.evidence(event));
-            let finding = evicted.unwrap_or_else(|| stopped(pod, refused.as_ref()));
-            findings.push(if everywhere { undone(finding, pod) } else { finding });
-        }
+    let mut findings = Vec::new();
+    for pod in failing.iter().filter(|pod| !is_told(pod)) {
+        let refused = refused.get(pod.spec.node_name.as_str());
+        let finding = evicted(pod).unwrap_or_else(|| stopped(pod, refused.is_some()));
+        let finding = finding.evidence(refused.iter().flat_map(|failure| failure.quoted(1)));
+        findings.push(if everywhere { undone(finding, pod) } else { finding });
     }
-    findings.extend(replaced);
+    refused.retain(|node, _| down.seen.iter().all(|(_, pod)| pod.spec.node_name != *node));
     // A pod that is down and could not be read may be NET002's.
-    let well = refused
-        .iter()
-        .filter_map(|(node, failure)| Some((*pods.iter().find(|pod| pod.node == *node && pod.is_well())?, failure)));
-    let opened = facts.each(well, |facts, (row, _)| facts.pod(&row.ns, &row.name))?;
-    blind.extend(opened.blind);
-    let unserved = opened.seen.iter().filter(|(_, pod)| is_settled(pod, facts.now()));
-    findings.extend(unserved.map(|((row, failure), _)| unreached(row, failure)));
-    Ok(Answered::judged(findings).blind(blind))
+    let (unserved, unread) = unreached(facts, pods.iter().copied().filter(|row| row.is_well()), &refused, not_reached)?;
+    findings.extend(replaced.into_iter().chain(unserved));
+    Ok(Answered::judged(findings).blind(down.blind).blind(failures.blind).blind(unread))
 }
 
-fn stopped(pod: &Pod, refused: Option<&Failure<'_>>) -> Finding {
+fn stopped(pod: &Pod, is_missed: bool) -> Finding {
     let node = &pod.spec.node_name;
-    let (how, container) = trouble(pod);
-    let killed = container.filter(|status| status.terminated().is_some_and(is_out_of_memory));
-    let how = if killed.is_some() { say!("is OOMKilled") } else { how };
-    let remedy = remedy(pod, killed);
-    let (severity, summary) = if is_thin(pod) && refused.is_none() {
-        (
-            Severity::Warning,
-            say!(
-                "the thin Multus on {} {}: pods still get their networks by the plugin on disk, until its token expires",
-                node,
-                how
-            ),
-        )
-    } else {
-        (Severity::Critical, say!("the Multus daemon on {} {}: no pod of that node gets a network", node, how))
+    let how = if killed(pod).is_some() { say!("is OOMKilled") } else { how(pod) };
+    let remedy = match killed(pod) {
+        Some(status) => more_memory(pod, &status.name),
+        None if fails_anew(pod) => by_its_owner(pod),
+        None => Remedy::guided(say!("delete the Multus pod on {}; pods of that node then start by themselves", node))
+            .command(delete(pod))
+            .auto(),
     };
-    Finding::new(severity, ObjectRef::pod(pod), summary, remedy)
-        .at([Place::node(node)])
-        .since(pod.unready_since())
-        .evidence(container.map(|status| status_evidence(pod, status)))
-        .evidence(refused.and_then(|failure| failure.events.first()).map(|event| Evidence::event(event)))
-}
-
-fn remedy(pod: &Pod, killed: Option<&ContainerStatus>) -> Remedy {
-    let (ns, name, node) = (&pod.metadata.namespace, &pod.metadata.name, &pod.spec.node_name);
-    let owner = pod.metadata.controller().map_or(DAEMON_SET, |owner| owner.name.as_str());
-    if let Some(status) = killed {
-        return more_memory(pod, &status.name);
+    if is_thin(pod) && !is_missed {
+        let summary = say!(
+            "the thin Multus on {} {}: pods still get their networks by the plugin on disk, until its token expires",
+            node,
+            how
+        );
+        return agent::finding(Severity::Warning, pod, summary, remedy);
     }
-    if fails_anew(pod) {
-        return Remedy::guided(say!("correct the image or the configuration of the Multus DaemonSet: it keeps the pod on {} from starting, and a new pod would fail the same way", node))
-            .command(format!("kubectl -n {ns} describe pod {name}"))
-            .command(format!("kubectl -n {ns} get daemonset {owner} -o yaml"));
-    }
-    Remedy::guided(say!("delete the Multus pod on {}; pods of that node then start by themselves", node))
-        .command(delete(ns, name))
-        .auto()
+    let summary = say!("the Multus daemon on {} {}: no pod of that node gets a network", node, how);
+    agent::finding(Severity::Critical, pod, summary, remedy)
 }
 
 /// Thin Multus is a plugin that the runtime calls; its pod only keeps configuration and token fresh.
@@ -130,22 +92,9 @@ fn is_thin(pod: &Pod) -> bool {
     words.into_iter().any(|word| word.ends_with("/thin_entrypoint") || word.ends_with("/entrypoint.sh"))
 }
 
-/// The pod looks well, and the shim does not reach it all the same.
-fn unreached(pod: &PodRow, failure: &Failure<'_>) -> Finding {
-    let summary = say!("pods on {} do not reach the Multus daemon: {}", failure.node, failure.error);
-    let remedy = Remedy::guided(say!(
-        "delete the Multus pod on {}; if the socket is still missing, compare socketDir of shim and daemon",
-        failure.node
-    ))
-    .command(delete(&pod.ns, &pod.name))
-    .auto();
-    let owner = pod.name.rsplit_once('-').map_or(pod.name.as_str(), |(owner, _)| owner);
-    Finding::critical(ObjectRef::pod_row(pod, &pod.ns, format!("{owner}@{}", failure.node)), summary, remedy)
-        .at([Place::node(&failure.node)])
-        .evidence([Evidence::pod_row(pod, &pod.ns)])
-        .evidence(failure.events.first().map(|event| Evidence::event(event)))
-}
-
-fn delete(ns: &str, pod: &str) -> String {
-    format!("kubectl -n {ns} delete pod {pod}")
+fn not_reached(Failure { node, error, .. }: &Failure<'_>) -> (Text, Text) {
+    (
+        say!("pods on {} do not reach the Multus daemon: {}", node, error),
+        say!("delete the Multus pod on {}; if the socket is still missing, compare socketDir of shim and daemon", node),
+    )
 }

@@ -1,13 +1,13 @@
 //! What makes a Multus daemon fail where a new pod would fare no better: an eviction, or a roll-out that went wrong.
 
-use std::collections::BTreeSet;
-
-use super::{crashing, is_out_of_memory, multus_daemon_sets, multus_pods, node_by_node, status_evidence};
+use super::agent::ends_by_itself;
+use super::{crashing, delete, multus_daemon_sets, multus_pods, node_by_node, status_evidence};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::rollout::{is_silent, rollout};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::{DaemonSet, Pod};
+use crate::products::multus::DAEMON_SET;
 use crate::{plural, say};
 
 /// The kubelet ended the pod since the node was short of something.
@@ -16,8 +16,8 @@ pub(super) fn evicted(pod: &Pod) -> Option<Finding> {
     if reason != "Evicted" {
         return None;
     }
-    let (ns, name, node) = (&pod.metadata.namespace, &pod.metadata.name, &pod.spec.node_name);
-    let owner = pod.metadata.controller().map_or("kube-multus-ds", |owner| owner.name.as_str());
+    let (ns, node) = (&pod.metadata.namespace, &pod.spec.node_name);
+    let owner = pod.metadata.controller().map_or(DAEMON_SET, |owner| owner.name.as_str());
     // `The node was low on resource: memory. Threshold quantity: …`
     let short = message.split_once("low on resource: ").and_then(|(_, rest)| rest.split(['.', ' ']).next());
     let short = short.filter(|text| !text.is_empty()).unwrap_or("memory");
@@ -29,14 +29,14 @@ pub(super) fn evicted(pod: &Pod) -> Option<Finding> {
     let is_protected = pod.spec.priority_class_name.starts_with("system-");
     let remedy = if is_protected {
         Remedy::proved(say!("free {} on {}, then delete the evicted pod: its DaemonSet recreates it, and the pods that wait start by themselves", short, node))
-            .command(format!("kubectl -n {ns} delete pod {name}"))
+            .command(delete(pod))
     } else {
         let remedy = Remedy::proved(say!(
             "free {} on {}, then delete the evicted pod: its DaemonSet recreates it, and the pods that wait start by themselves. It is among the first to be evicted, as it has no priority and may use more than it requests: give it `priorityClassName: system-node-critical`, as other daemons of a node have",
             short,
             node
         ))
-        .command(format!("kubectl -n {ns} delete pod {name}"));
+        .command(delete(pod));
         let patch = r#"{"spec":{"template":{"spec":{"priorityClassName":"system-node-critical"}}}}"#;
         node_by_node(remedy, ns, owner, format!("kubectl -n {ns} patch daemonset {owner} --type merge -p '{patch}'"))
     };
@@ -48,37 +48,22 @@ pub(super) fn evicted(pod: &Pod) -> Option<Finding> {
     Some(finding)
 }
 
-/// Pods that end by themselves since their DaemonSet was changed: one fault, on however many nodes. With it the names
-/// of the pods.
-pub(super) fn rolled_out<'s>(
-    facts: &Facts<'s>,
-    down: &[(&PodRow, &'s Pod)],
-) -> Result<Vec<(Finding, BTreeSet<&'s str>)>, Gap> {
-    let ends = |pod: &Pod| {
-        let ended = crashing(pod).and_then(|status| status.terminated());
-        ended.is_some_and(|ended| !is_out_of_memory(ended))
-    };
-    let down: Vec<&'s Pod> = down.iter().map(|(_, pod)| *pod).filter(|pod| ends(pod)).collect();
-    let mut found = Vec::new();
-    if down.is_empty() {
-        return Ok(found);
-    }
-    let rows = multus_pods(facts)?;
+/// Pods that end by themselves since their DaemonSet was changed: one fault, on however many nodes.
+pub(super) fn rolled_out(facts: &Facts<'_>, down: &[&Pod]) -> Result<Vec<Finding>, Gap> {
+    let (rows, mut found) = (multus_pods(facts)?, Vec::new());
     for set in multus_daemon_sets(facts)? {
         let name = &set.metadata.name;
         let rows: Vec<&PodRow> = rows.iter().copied().filter(|row| row.is_of_daemon_set(name)).collect();
-        let is_its = |pod: &&'s Pod| pod.metadata.controller().is_some_and(|owner| owner.name == *name);
-        let of_it: Vec<&'s Pod> = down.iter().copied().filter(is_its).collect();
-        if let Some(finding) = one(facts, set, &of_it, &rows)? {
-            found.push((finding, of_it.iter().map(|pod| pod.metadata.name.as_str()).collect()));
-        }
+        let is_its = |pod: &Pod| pod.metadata.controller().is_some_and(|owner| owner.name == *name);
+        let ending: Vec<&Pod> = down.iter().copied().filter(|pod| is_its(pod) && ends_by_itself(pod)).collect();
+        found.extend(one(facts, set, &ending, &rows)?);
     }
     Ok(found)
 }
 
 fn one(facts: &Facts<'_>, set: &DaemonSet, down: &[&Pod], rows: &[&PodRow]) -> Result<Option<Finding>, Gap> {
     let Some(rollout) = rollout(facts, set, down, rows)? else { return Ok(None) };
-    let Some((first, rest)) = down.split_first() else { return Ok(None) };
+    let Some(first) = down.first() else { return Ok(None) };
     let Some(status) = crashing(first) else { return Ok(None) };
     let silent = is_silent(facts, first, &status.name)?;
     let pods = plural!(down.len(), "1 node", "{} nodes");
@@ -90,8 +75,7 @@ fn one(facts: &Facts<'_>, set: &DaemonSet, down: &[&Pod], rows: &[&PodRow]) -> R
         rollout.change
     );
     let finding = Finding::critical(ObjectRef::of::<DaemonSet>(&set.metadata), summary, rollout.remedy(set))
-        .also([ObjectRef::pod(first)])
-        .also(rest.iter().map(|pod| ObjectRef::pod(pod)))
+        .also(down.iter().map(|pod| ObjectRef::pod(pod)))
         .detail("rollout")
         .at(down.iter().map(|pod| Place::node(&pod.spec.node_name)))
         .since(rollout.since)

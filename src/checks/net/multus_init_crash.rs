@@ -1,7 +1,10 @@
-use super::{NODE_BY_NODE, crashing, down, is_out_of_memory, last_words, multus_pods, node_by_node, status_evidence};
+use super::agent::{self, down, killed};
+use super::{NODE_BY_NODE, crashing, delete, last_words, multus_pods, node_by_node};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::check::{Answered, Evidence, Finding, Remedy, Severity};
+use crate::checks::known::cure_of;
 use crate::facts::{Facts, Gap};
+use crate::knowledge::Step;
 use crate::objects::kube::{ContainerStatus, Pod};
 use crate::products::multus::DAEMON_SET;
 use crate::say;
@@ -58,84 +61,37 @@ fn finding(pod: &Pod, status: &ContainerStatus, words: Option<Evidence>) -> Find
     let message = status.terminated().map_or("", |ended| ended.message.trim());
     let text = if message.is_empty() { words.as_ref().map_or("", |words| words.excerpt.as_str()) } else { message };
     let node = &pod.spec.node_name;
-    let line: String = text.lines().next().unwrap_or_default().chars().take(160).collect();
-    let reason = if text.is_empty() { say!("it left no message") } else { say!("{}", line) };
+    let reason = text.lines().next().map_or_else(|| say!("it left no message"), |line| say!("{}", line));
     let summary = say!("the Multus pod on {} crashes in its init container {}: {}", node, status.name, reason);
-    Finding::critical(ObjectRef::pod(pod), summary, remedy(pod, status, text))
-        .at([Place::node(node)])
-        .since(pod.unready_since())
-        .evidence([status_evidence(pod, status)])
-        .evidence(words)
+    agent::finding(Severity::Critical, pod, summary, remedy(pod, text)).evidence(words)
 }
 
-fn remedy(pod: &Pod, status: &ContainerStatus, text: &str) -> Remedy {
-    let (ns, name, node) = (&pod.metadata.namespace, &pod.metadata.name, &pod.spec.node_name);
-    let delete = format!("kubectl -n {ns} delete pod {name}");
-    let log = format!("kubectl -n {ns} logs {name} -c {} --previous", status.name);
+fn remedy(pod: &Pod, text: &str) -> Remedy {
+    let (ns, node) = (&pod.metadata.namespace, &pod.spec.node_name);
     let owner = pod.metadata.controller().map_or(DAEMON_SET, |owner| owner.name.as_str());
-    let wait = format!("kubectl -n {ns} rollout status daemonset {owner} --timeout=5m");
-    let debug = format!("kubectl debug node/{node} -it");
     let edit = |remedy: Remedy| {
-        let change = format!("kubectl -n {ns} edit daemonset {owner}");
-        node_by_node(remedy, ns, owner, change)
+        let remedy = Remedy { summary: say!("{}; {}", remedy.summary, NODE_BY_NODE()), ..remedy };
+        node_by_node(remedy, ns, owner, format!("kubectl -n {ns} edit daemonset {owner}"))
     };
-    let has = |signs: &[&str]| signs.iter().any(|sign| text.contains(sign));
-    if status.terminated().is_some_and(is_out_of_memory) {
-        return edit(Remedy::proved(say!(
-            "raise the memory limit of init container {}; {}",
-            status.name,
-            NODE_BY_NODE()
-        )));
+    if let Some(status) = killed(pod) {
+        return edit(Remedy::proved(say!("raise the memory limit of init container {}", status.name)));
     }
-    if has(&["Text file busy"]) {
-        let file = busy_file(text).unwrap_or("/opt/cni/bin/multus-shim");
-        return Remedy::proved(say!(
-            "on the host {} remove the busy file, then delete the Multus pod there, whose init container copies a fresh one; leave other nodes alone. For good, move the DaemonSet to Multus v4.2.3 or later, which replaces the file by a rename",
+    let Some(known) = Step::MultusStart.failure(text) else {
+        let remedy = Remedy::guided(say!(
+            "repair what ends the init container; if it names nothing, the container runtime's log on {} does. Then delete the pod to skip its back-off",
             node
         ))
-        .command(format!("{debug} --profile=sysadmin --image=busybox -- rm /host{file}"))
-        .command(delete)
-        .command(wait);
-    }
-    if has(&["executable file not found"]) {
-        return edit(Remedy::proved(say!(
-            "the image has no such program, so manifest and image are of different versions: give the init container the command that the manifest of the image's release has; {}",
-            NODE_BY_NODE()
-        )));
-    }
-    if has(&["ead-only file system", "temp file", "No such file or directory", "no such file or directory"]) {
-        return edit(
-            Remedy::proved(say!(
-                "the directory for plugins is absent or read-only on the host {}: see there which one the container runtime uses (bin_dir of containerd, plugin_dirs of CRI-O), and set the hostPath of the DaemonSet to that; {}",
-                node,
-                NODE_BY_NODE()
-            ))
-            .command(format!("{debug} --image=busybox -- grep -rE 'bin_dir|plugin_dirs' /host/etc/containerd /host/etc/crio")),
-        );
-    }
-    if has(&["--type"]) {
-        return edit(Remedy::proved(say!(
-            "set --type of the init container to thin or thick, as Multus is: it is missing or invalid; {}",
-            NODE_BY_NODE()
-        )));
-    }
-    if has(&["o space left on device", "ermission denied", "peration not permitted"]) {
-        return Remedy::proved(say!(
-            "check disk space and write permissions on the host {}, where the init container cannot write, then delete the pod to skip its back-off",
-            node
-        ))
-        .command(format!("{debug} --image=busybox -- df -h /host /host/opt"))
-        .command(format!("{debug} --image=busybox -- ls -la /host/opt/cni/bin"))
-        .command(delete);
-    }
-    let remedy = Remedy::guided(say!(
-        "read the init container's log, and the container runtime's log on {}; once the cause is gone, delete the pod to skip its back-off",
-        node
-    ))
-    .command(log)
-    .command(delete);
-    // Without a reason nobody knows whether the cause has passed.
-    if text.is_empty() { remedy } else { remedy.auto() }
+        .command(delete(pod));
+        // Without a reason nobody knows whether the cause has passed.
+        return if text.is_empty() { remedy } else { remedy.auto() };
+    };
+    let file = busy_file(text).unwrap_or("/opt/cni/bin/multus-shim");
+    let words =
+        [("object_ns", ns.as_str()), ("object", &pod.metadata.name), ("node", node), ("file", file), ("owner", owner)];
+    let words = words.map(|(name, word)| (name.into(), word.into())).into();
+    let remedy =
+        Remedy { summary: say!("{}: {}", known.why(), known.cure()), is_proved: true, ..cure_of(known, &words) };
+    if known.name == "daemon-set" { edit(remedy) } else { remedy }
 }
 
 /// The file that `cp` named, as the host knows it.

@@ -1,11 +1,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{daemon_rows, multus_daemon_sets, multus_pods};
+use super::{daemon_rows, list, multus_daemon_sets, multus_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, both, kinds};
-use crate::objects::kube::Pod;
+use crate::facts::{Facts, Gap, Settled, both, kinds};
+use crate::objects::kube::{DaemonSet, Node, Pod};
 use crate::objects::multus::interfaces;
 use crate::products::multus;
 use crate::say;
@@ -55,8 +55,17 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for daemon in daemons.into_iter().filter(|row| !row.node.is_empty() && !present.contains(row.node.as_str())) {
         bare.entry(&daemon.node).or_default().push(daemon);
     }
-    let daemon_set = ObjectRef::of::<crate::objects::kube::DaemonSet>(&daemon_sets[0].metadata);
-    Ok(Answered::judged(bare.iter().map(|(node, daemons)| uncovered(node, daemons, &daemon_set)).collect()))
+    // They only show why the DaemonSet keeps away.
+    let told = facts.each(bare, |facts, (node, _)| facts.object::<Node>("", node).settled())?;
+    let findings = told.seen.into_iter().map(|((node, daemons), whole)| {
+        uncovered(node, &daemons, daemon_sets[0]).evidence(whole.ok().flatten().into_iter().flat_map(taints))
+    });
+    Ok(Answered::judged(findings.collect()).blind(told.blind))
+}
+
+fn taints(node: &Node) -> impl Iterator<Item = Evidence> {
+    let object = ObjectRef::node(&node.metadata.name);
+    node.spec.taints.iter().map(move |it| Evidence::field(&object, "spec.taints", format!("{}:{}", it.key, it.effect)))
 }
 
 /// Multus may have been put on the nodes by other means; then the daemons have their interfaces all the same.
@@ -78,27 +87,30 @@ fn without_daemon_set(
     if let Some(unknown) = opened.blind.into_iter().next() {
         return Err(Gap::Unknown(unknown));
     }
-    let nodes: BTreeSet<&str> = daemons.iter().map(|row| row.node.as_str()).filter(|node| !node.is_empty()).collect();
     let summary = say!("the cluster's networks need Multus, and no DaemonSet of it exists in any namespace");
-    let finding =
-        Finding::critical(cluster, summary, install()).at(nodes.into_iter().map(Place::node)).evidence([provider]);
-    Ok(Answered::judged(vec![finding]))
+    let nodes = daemons.iter().map(|row| Place::node(&row.node));
+    Ok(Answered::judged(vec![Finding::critical(cluster, summary, install()).at(nodes).evidence([provider])]))
 }
 
-fn uncovered(node: &str, daemons: &[&PodRow], daemon_set: &ObjectRef) -> Finding {
-    let names: Vec<&str> = daemons.iter().map(|row| row.name.as_str()).collect();
+fn uncovered(node: &str, daemons: &[&PodRow], set: &DaemonSet) -> Finding {
+    let daemon_set = ObjectRef::of::<DaemonSet>(&set.metadata);
+    let selector = set.spec.template.spec.node_selector.iter().map(|(key, value)| format!("{key}={value}"));
     let severity = if daemons.iter().all(|row| row.is_well()) { Severity::Warning } else { Severity::Critical };
     let remedy = Remedy::guided(say!(
         "let the DaemonSet run on node {}: see its tolerations and node selector against the node's taints and labels; then delete the pods that started without their interface, one by one",
         node
     ))
-    .later("to add a toleration or widen its selector", &format!("kubectl -n {} edit daemonset {}", daemon_set.namespace, daemon_set.name))
-    .command(format!("kubectl get node {node} -o jsonpath='{{.spec.taints}}{{\"\\n\"}}{{.metadata.labels}}{{\"\\n\"}}'"));
-    let summary = say!("node {} carries Ceph daemons ({}) and has no Multus pod", node, names.join(", "));
+    .later("to add a toleration or widen its selector", &format!("kubectl -n {} edit daemonset {}", daemon_set.namespace, daemon_set.name));
+    let summary = say!(
+        "node {} carries Ceph daemons ({}) and has no Multus pod",
+        node,
+        list(daemons.iter().map(|row| &row.name))
+    );
     Finding::new(severity, daemon_set.clone(), summary, remedy)
         .detail(node)
         .at([Place::node(node)])
         .evidence(daemons.iter().take(3).map(|row| Evidence::pod_row(row, &row.ns)))
+        .evidence(selector.map(|label| Evidence::field(&daemon_set, "nodeSelector", label)))
 }
 
 fn install() -> Remedy {

@@ -1,5 +1,5 @@
-use super::multus_pods;
 use super::sandbox::{Blame, Failure, failures, is_settled};
+use super::{delete, multus_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::facts::{Facts, Gap, both};
@@ -36,7 +36,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if pods.is_empty() {
         return Ok(Answered::NotApplicable("there are no Multus pods"));
     }
-    let blind = failures.blind.clone();
     // On a node without a Multus pod the plugin was left behind, and NET001 has the word.
     let refused = failures
         .blamed_on(Blame::MultusToken)
@@ -48,23 +47,23 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let refused = opened.seen.iter().filter(|((_, failure), pod)| is_current(failure, pod));
     let findings = refused.map(|((_, failure), pod)| finding(pod, failure)).collect();
-    Ok(Answered::judged(findings).blind(blind).blind(opened.blind))
+    Ok(Answered::judged(findings).blind(failures.blind.clone()).blind(opened.blind))
 }
 
 fn finding(pod: &Pod, failure: &Failure<'_>) -> Finding {
-    let (ns, name, node) = (&pod.metadata.namespace, &pod.metadata.name, &failure.node);
+    let node = &failure.node;
     let summary = say!("the API server refuses the token of Multus on {}: no pod of that node gets a network", node);
     let remedy = Remedy::guided(say!(
         "delete the Multus pod on {}, which makes a new token; pods of that node then start by themselves. If it comes back, compare the clock of the node, and upgrade Multus to a release that renews the token",
         node
     ))
-    .command(format!("kubectl -n {ns} delete pod {name}"))
+    .command(delete(pod))
     .auto();
     let object = ObjectRef::pod(pod);
     let started = pod.status.start_time.map(|start| Evidence::field(&object, "status.startTime", start));
     Finding::critical(object, summary, remedy)
         .at([Place::node(node)])
-        .since(failure.events.iter().filter_map(|event| event.first_seen()).min())
-        .evidence(failure.events.iter().take(2).map(|event| Evidence::event(event)))
+        .since(failure.since())
+        .evidence(failure.quoted(2))
         .evidence(started)
 }

@@ -1,13 +1,12 @@
-use super::default_route::{Repair, list as list_of, patch_command, repair};
+use super::default_route::{Repair, repair};
 use super::recreate::by_hand;
-use super::{StorageNetwork, daemon_rows, nad_host_local_shared, storage_networks};
+use super::{StorageNetwork, daemon_rows, list, multus_networks, nad_host_local_shared};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::clean;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Each, Facts, Gap, Settled, Why, both};
 use crate::objects::kube::Pod;
-use crate::objects::multus::{NETWORK_STATUS, Plugin, Route, default_routes, interfaces};
+use crate::objects::multus::{NETWORK_STATUS, Route, default_routes};
 use crate::say;
 
 check! {
@@ -46,11 +45,8 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let networks = storage_networks(facts)?;
-    if networks.is_empty() {
-        return Ok(Answered::NotApplicable("the cluster's network provider is not Multus"));
-    }
-    let guilty: Vec<_> = networks.iter().map(|network| (network, default_routes(&plugins(network)))).collect();
+    let networks = multus_networks(facts)?;
+    let guilty: Vec<_> = networks.iter().map(|network| (network, default_routes(&network.plugins()))).collect();
     let guilty: Vec<_> = guilty.into_iter().filter(|(_, routes)| !routes.is_empty()).collect();
     if guilty.is_empty() {
         return Ok(Answered::passed());
@@ -70,18 +66,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let findings = repairs.seen.iter().map(|((network, routes), repair)| {
         let summary = say!(
             "take the routes {} out of the NAD (and its gateway, if no other route needs it){}; then restart the pods that carry the interface: monitors one by one, each back in quorum before the next, then mgr, MDS and gateways, at last OSDs by failure domain",
-            list(routes),
+            list(routes.iter().map(|route| &route.dst)),
             before_restarts(network, repair, &rows)
         );
         let remedy = remedy(cluster, network, summary, repair, &rows);
         finding(network, routes, severity, remedy).evidence(in_a_pod(network, &seen))
     });
     Ok(Answered::judged(findings.collect()).blind(repairs.blind))
-}
-
-/// A configuration that cannot be read is NET006's to report.
-fn plugins(network: &StorageNetwork<'_>) -> Vec<Plugin> {
-    network.attachment.and_then(|nad| nad.plugins().ok()).unwrap_or_default()
 }
 
 /// Critical unless the daemons are seen to reach each other.
@@ -97,33 +88,26 @@ pub(crate) fn severity(facts: &Facts<'_>) -> Result<Severity, Gap> {
 }
 
 fn finding(network: &StorageNetwork<'_>, routes: &[Route], severity: Severity, remedy: Remedy) -> Finding {
-    let object = network.object();
     let summary = say!(
         "the {} network {} gives every Ceph pod a default route ({}) into the storage network",
         network.role,
-        network.selection.full_name(),
-        list(routes)
+        network.name(),
+        list(routes.iter().map(|route| &route.dst))
     );
     // A default route without a next hop of its own takes the gateway of the IPAM.
-    let plugins = plugins(network);
+    let plugins = network.plugins();
     let gateway = plugins.iter().flat_map(|plugin| plugin.ipam.gateways()).next();
     let gateway = gateway.filter(|_| routes.iter().any(|route| route.gw.is_empty()));
-    Finding::new(severity, object.clone(), summary, remedy)
-        .at([network.place()])
-        .evidence(routes.iter().map(|route| Evidence::field(&object, "spec.config ipam.routes", quoted(route))))
-        .evidence(gateway.map(|gateway| Evidence::field(&object, "spec.config ipam.gateway", gateway)))
-}
-
-fn list(routes: &[Route]) -> String {
-    routes.iter().map(|route| route.dst.as_str()).collect::<Vec<_>>().join(", ")
+    network
+        .finding(severity, summary, remedy)
+        .evidence(routes.iter().map(|route| network.config("ipam.routes", quoted(route))))
+        .evidence(gateway.map(|gateway| network.config("ipam.gateway", gateway)))
 }
 
 /// The interface as one monitor got it.
 fn in_a_pod(network: &StorageNetwork<'_>, mons: &Each<&PodRow, &Pod>) -> Option<Evidence> {
-    let name = network.selection.full_name();
     mons.seen.iter().find_map(|(_, pod)| {
-        let all = interfaces(pod).ok()??;
-        let it = all.iter().find(|interface| interface.name == name)?;
+        let it = network.interface_of(pod)?;
         let gateway =
             if it.gateway.is_empty() { String::new() } else { format!(", gateway {}", it.gateway.join(", ")) };
         let excerpt = format!("{} {}{gateway}", it.interface, it.ips.join(", "));
@@ -139,19 +123,10 @@ pub(crate) fn remedy(
     repair: &Repair,
     rows: &[&PodRow],
 ) -> Remedy {
-    let (ns, name) = (&network.selection.ns, &network.selection.name);
-    // What is too long to be shown is of no use to who reads it.
-    let patch = repair.config.as_ref().map(|config| patch_command(network, config));
-    let change = patch.filter(|patch| patch.len() <= clean::COMMAND);
-    let change = change.unwrap_or_else(|| format!("kubectl -n {ns} edit net-attach-def {name}"));
-    let remedy = Remedy::proved(summary)
-        .command(format!("kubectl -n {ns} get net-attach-def {name} -o yaml > {name}.backup.yaml"))
-        .command(change);
+    let remedy = network.changed(Remedy::proved(summary), repair.config.as_deref());
     let must_wait = nad_host_local_shared::is_shared(network, rows);
     let being_made = !rows.iter().any(|row| row.name.starts_with("rook-ceph-osd-"));
-    // Only OSDs are put on the cluster network.
-    let carries = |row: &&&PodRow| network.role == "public" || row.name.starts_with("rook-ceph-osd-");
-    let rows: Vec<&PodRow> = rows.iter().filter(carries).copied().collect();
+    let rows: Vec<&PodRow> = rows.iter().copied().filter(|row| network.carries(row)).collect();
     let remedy = by_hand(cluster, &rows, being_made).into_iter().fold(remedy, |remedy, restart| {
         if must_wait { remedy.later("when NET012 is fixed", &restart) } else { remedy.command(restart) }
     });
@@ -160,19 +135,14 @@ pub(crate) fn remedy(
 
 /// What else a remedy says before the restarts.
 pub(crate) fn before_restarts(network: &StorageNetwork<'_>, repair: &Repair, rows: &[&PodRow]) -> Text {
-    let ranges = list_of(&repair.instead);
-    match (repair.instead.is_empty(), nad_host_local_shared::is_shared(network, rows)) {
-        (true, false) => say!("{}", ""),
-        (true, true) => say!("; fix NET012 on it before any restart"),
-        (false, false) => say!(
+    let routes = (!repair.instead.is_empty()).then(|| {
+        say!(
             " and put routes to {} in their place, unless every host that mounts volumes has an address in the network",
-            ranges
-        ),
-        (false, true) => say!(
-            " and put routes to {} in their place, unless every host that mounts volumes has an address in the network; fix NET012 on it before any restart",
-            ranges
-        ),
-    }
+            list(&repair.instead)
+        )
+    });
+    let first = nad_host_local_shared::is_shared(network, rows).then(|| say!("; fix NET012 on it before any restart"));
+    routes.into_iter().chain(first).fold(say!("{}", ""), |before, more| say!("{}{}", before, more))
 }
 
 fn quoted(route: &Route) -> String {

@@ -1,12 +1,11 @@
 use std::net::IpAddr;
 
-use super::default_route::{Repair, repair};
+use super::default_route::repair;
 use super::whereabouts::{Book, books};
-use super::{StorageNetwork, daemon_rows, nad_default_route, storage_networks};
+use super::{StorageNetwork, daemon_rows, list, multus_networks, nad_default_route};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, Remedy, Severity};
-use crate::facts::tables::PodRow;
-use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
+use crate::check::{Answered, Finding, Remedy, Severity, Text};
+use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::objects::multus::{Plugin, has_way_out};
 use crate::say;
 
@@ -42,26 +41,15 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let networks = storage_networks(facts)?;
-    if networks.is_empty() {
-        return Ok(Answered::NotApplicable("the cluster's network provider is not Multus"));
-    }
-    let cluster = facts.cluster()?;
+    let networks = multus_networks(facts)?;
     let (mut findings, mut blind) = (Vec::new(), Vec::new());
     for network in &networks {
-        // A configuration that cannot be read is NET006's to report.
-        let plugins = network.attachment.and_then(|nad| nad.plugins().ok()).unwrap_or_default();
+        let plugins = network.plugins();
         if has_way_out(&plugins) {
-            let found =
-                both(nad_default_route::severity(facts), both(repair(facts, network), daemon_rows(facts).settled()))?;
-            let (severity, (repair, rows)) = found;
-            // Without the pods the remedy names none of them.
-            let rows = rows.unwrap_or_else(|_unread| Vec::new());
-            findings.push(default_gateway(cluster, network, severity, &repair, &rows));
+            findings.push(default_gateway(facts, network)?);
         }
-        findings.extend(
-            plugins.iter().flat_map(outside).map(|(gateway, subnets)| out_of_subnet(network, &gateway, &subnets)),
-        );
+        let beyond = plugins.iter().flat_map(outside);
+        findings.extend(beyond.map(|(gateway, subnets)| out_of_subnet(network, &gateway, &subnets)));
         let in_range: Vec<&str> = plugins.iter().flat_map(handed_out).collect();
         if !in_range.is_empty() {
             let books = known(books(facts, &networks).settled()?, &mut blind).unwrap_or_default();
@@ -71,41 +59,28 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings).blind(blind))
 }
 
-fn default_gateway(
-    cluster: &Cluster,
-    network: &StorageNetwork<'_>,
-    severity: Severity,
-    repair: &Repair,
-    rows: &[&PodRow],
-) -> Finding {
-    let summary = say!(
-        "the {} network {} makes its bridge the default gateway of every Ceph pod",
-        network.role,
-        network.selection.full_name()
-    );
+fn default_gateway(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<Finding, Gap> {
+    let repair = both(repair(facts, network), daemon_rows(facts).settled());
+    let (severity, (repair, rows)) = both(nad_default_route::severity(facts), repair)?;
+    // Without the pods the remedy names none of them.
+    let rows = rows.unwrap_or_default();
+    let summary =
+        say!("the {} network {} makes its bridge the default gateway of every Ceph pod", network.role, network.name());
     let text = say!(
         "make isDefaultGateway of the NAD a plain isGateway{}; then restart the pods that carry the interface: monitors one by one, each back in quorum before the next, then mgr, MDS and gateways, at last OSDs by failure domain",
-        nad_default_route::before_restarts(network, repair, rows)
+        nad_default_route::before_restarts(network, &repair, &rows)
     );
-    let remedy = nad_default_route::remedy(cluster, network, text, repair, rows);
-    finding(network, Finding::new(severity, network.object(), summary, remedy), "isDefaultGateway", "true")
+    let remedy = nad_default_route::remedy(facts.cluster()?, network, text, &repair, &rows);
+    Ok(finding(network, severity, summary, remedy, "isDefaultGateway", "true"))
 }
 
 fn out_of_subnet(network: &StorageNetwork<'_>, gateway: &str, subnets: &str) -> Finding {
-    let summary = say!(
-        "the {} network {} has the gateway {} out of its subnet {}",
-        network.role,
-        network.selection.full_name(),
-        gateway,
-        subnets
-    );
-    let (ns, name) = (&network.selection.ns, &network.selection.name);
+    let (role, name) = (network.role, network.name());
+    let summary = say!("the {} network {} has the gateway {} out of its subnet {}", role, name, gateway, subnets);
     let remedy = Remedy::proved(say!(
         "take the gateway out of the NAD, or write the right one; pods that run have no route by it, so none needs to restart for that"
-    ))
-    .command(format!("kubectl -n {ns} get net-attach-def {name} -o yaml > {name}.backup.yaml"))
-    .command(format!("kubectl -n {ns} edit net-attach-def {name}"));
-    finding(network, Finding::warning(network.object(), summary, remedy), "ipam gateway", gateway)
+    ));
+    finding(network, Severity::Warning, summary, network.changed(remedy, None), "ipam gateway", gateway)
 }
 
 /// Gateways that whereabouts gives to a pod when their turn comes. host-local leaves its gateway out.
@@ -117,37 +92,23 @@ fn handed_out(plugin: &Plugin) -> Vec<&str> {
 
 /// Whereabouts may have given the gateway to a pod already, or will one day.
 fn given(network: &StorageNetwork<'_>, gateway: &str, books: &[Book<'_>]) -> Finding {
-    let (ns, name) = (&network.selection.ns, &network.selection.name);
     let all = books.iter().filter(|book| book.network.selection == network.selection).flat_map(Book::given);
     let owner = all.filter(|(address, ..)| gateway.parse() == Ok(*address)).map(|(.., it)| it.podref.as_str()).next();
-    let full = network.selection.full_name();
-    let (severity, summary) = match owner {
-        Some(pod) => (
-            Severity::Warning,
-            say!(
-                "the {} network {} has given the address of its gateway, {}, to pod {}",
-                network.role,
-                full,
-                gateway,
-                pod
-            ),
-        ),
-        None => (
-            Severity::Info,
-            say!("the {} network {} may give the address of its gateway, {}, to a pod", network.role, full, gateway),
-        ),
+    let (role, name) = (network.role, network.name());
+    let severity = if owner.is_some() { Severity::Warning } else { Severity::Info };
+    let summary = match owner {
+        Some(pod) => {
+            say!("the {} network {} has given the address of its gateway, {}, to pod {}", role, name, gateway, pod)
+        }
+        None => say!("the {} network {} may give the address of its gateway, {}, to a pod", role, name, gateway),
     };
     let length = if gateway.contains(':') { 128 } else { 32 };
     let remedy = Remedy::proved(say!(
         "exclude it in the ipam of the NAD (\"exclude\": [\"{}\"]), or take the gateway out if there is no router; a pod that has it gets another address when it is made again",
         format!("{gateway}/{length}")
-    ))
-    .command(format!("kubectl -n {ns} get net-attach-def {name} -o yaml > {name}.backup.yaml"))
-    .command(format!("kubectl -n {ns} edit net-attach-def {name}"));
-    let range = network.attachment.map(|nad| nad.ipam().own.range).unwrap_or_default();
-    let range = Evidence::field(&network.object(), "spec.config ipam range", range);
-    finding(network, Finding::new(severity, network.object(), summary, remedy), "ipam gateway in range", gateway)
-        .evidence([range])
+    ));
+    finding(network, severity, summary, network.changed(remedy, None), "ipam gateway in range", gateway)
+        .evidence([network.config("ipam range", network.ipam().own.range)])
 }
 
 /// Gateways that no subnet of the plugin holds, with the subnets.
@@ -159,16 +120,19 @@ fn outside(plugin: &Plugin) -> Vec<(String, String)> {
         let address = address.filter(|it| !matches!(it, IpAddr::V6(it) if it.is_unicast_link_local()));
         address.is_some_and(|address| !subnets.is_empty() && !subnets.iter().any(|subnet| subnet.contains(&address)))
     };
-    let written = subnets.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
-    plugin.ipam.gateways().into_iter().filter(beyond).map(|gateway| (gateway.to_owned(), written.clone())).collect()
+    plugin.ipam.gateways().into_iter().filter(beyond).map(|gateway| (gateway.to_owned(), list(&subnets))).collect()
 }
 
-fn finding(network: &StorageNetwork<'_>, finding: Finding, key: &str, value: &str) -> Finding {
-    finding.detail(key.replace(' ', "-")).at([network.place()]).evidence([Evidence::field(
-        &network.object(),
-        format!("spec.config {key}"),
-        value,
-    )])
+/// About one key of the configuration.
+fn finding(
+    network: &StorageNetwork<'_>,
+    severity: Severity,
+    summary: Text,
+    remedy: Remedy,
+    key: &str,
+    value: &str,
+) -> Finding {
+    network.finding(severity, summary, remedy).detail(key.replace(' ', "-")).evidence([network.config(key, value)])
 }
 
 #[cfg(test)]

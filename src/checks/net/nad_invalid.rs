@@ -1,8 +1,8 @@
 use super::unread_range::unread;
-use super::{StorageNetwork, storage_networks};
+use super::{StorageNetwork, multus_networks};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, Remedy, Text};
-use crate::facts::{Facts, Gap, Settled, kinds, known, masked};
+use crate::check::{Answered, Finding, Remedy, Severity, Text};
+use crate::facts::{Facts, Gap, Settled, known};
 use crate::objects::multus::{NetworkAttachment, Plugin};
 use crate::say;
 
@@ -31,47 +31,33 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let networks = storage_networks(facts)?;
-    if networks.is_empty() {
-        return Ok(Answered::NotApplicable("the cluster's network provider is not Multus"));
-    }
+    let networks = multus_networks(facts)?;
     let (sound, faulty): (Vec<_>, Vec<_>) =
         networks.iter().partition(|network| network.attachment.is_none_or(|it| fault(it).is_none()));
     let fault = |network: &StorageNetwork<'_>| Some(finding(network, fault(network.attachment?)?));
-    let hidden = networks.iter().filter(|it| it.attachment.is_some_and(|nad| nad.ipam().is_masked()));
-    let hidden = hidden.map(|it| masked(kinds::NETWORK_ATTACHMENT, &it.selection.ns, &it.selection.name));
-    let mut blind: Vec<_> = hidden.collect();
+    let mut blind: Vec<_> = networks.iter().filter_map(StorageNetwork::masked).collect();
     let mut findings: Vec<Finding> = faulty.into_iter().filter_map(fault).collect();
     findings.extend(known(unread(facts, &sound).settled()?, &mut blind).unwrap_or_default());
     Ok(Answered::judged(findings).blind(blind))
 }
 
 /// What is wrong, and what to write instead.
-struct Fault {
-    what: Text,
-    cure: Text,
-}
-
-/// Of a configuration, what an evidence quotes.
-const QUOTED: usize = 240;
+type Fault = (Text, Text);
 
 fn fault(attachment: &NetworkAttachment) -> Option<Fault> {
     if attachment.spec.config.trim().is_empty() {
         // Multus then takes the file of that name on the node, which is not to be seen from here.
         return None;
     }
-    match attachment.plugins() {
-        Err(error) => Some(Fault {
-            what: say!("it is not a CNI configuration ({})", error),
-            cure: say!("Write spec.config as valid JSON"),
-        }),
-        Ok(plugins) => match plugins.first() {
-            None => Some(Fault {
-                what: say!("its list of plugins is empty"),
-                cure: say!("Write the plugin that makes the interface, such as macvlan, into plugins of spec.config"),
-            }),
-            Some(first) => plugin_fault(first).map(|(what, cure)| Fault { what, cure }),
-        },
+    match attachment.plugins().as_deref() {
+        Err(error) => {
+            Some((say!("it is not a CNI configuration ({})", error), say!("Write spec.config as valid JSON")))
+        }
+        Ok([]) => Some((
+            say!("its list of plugins is empty"),
+            say!("Write the plugin that makes the interface, such as macvlan, into plugins of spec.config"),
+        )),
+        Ok([first, ..]) => plugin_fault(first),
     }
 }
 
@@ -80,7 +66,7 @@ const GIVE_NONE: &[&str] =
     &["macvlan", "ipvlan", "bridge", "cnv-bridge", "host-device", "sriov", "ib-sriov", "vlan", "ovs", "tap"];
 
 /// The first plugin makes the interface and owns the addresses.
-fn plugin_fault(plugin: &Plugin) -> Option<(Text, Text)> {
+fn plugin_fault(plugin: &Plugin) -> Option<Fault> {
     let Plugin { kind, mode, ipam, .. } = plugin;
     if kind.is_empty() {
         return Some((
@@ -120,7 +106,7 @@ fn plugin_fault(plugin: &Plugin) -> Option<(Text, Text)> {
 }
 
 /// The first of the modes is the usual one.
-fn mode_fault(kind: &str, mode: &str) -> Option<(Text, Text)> {
+fn mode_fault(kind: &str, mode: &str) -> Option<Fault> {
     const MACVLAN: &[&str] = &["bridge", "private", "vepa", "passthru"];
     const IPVLAN: &[&str] = &["l2", "l3", "l3s"];
     let (modes, other, of_other) = match kind {
@@ -140,21 +126,10 @@ fn mode_fault(kind: &str, mode: &str) -> Option<(Text, Text)> {
     Some((what, cure))
 }
 
-fn finding(network: &StorageNetwork<'_>, fault: Fault) -> Finding {
-    let object = network.object();
-    let (ns, name) = (&network.selection.ns, &network.selection.name);
-    let config = network.attachment.map_or("", |attachment| attachment.spec.config.as_str());
-    let config = config.split_whitespace().collect::<Vec<_>>().join(" ");
-    let quoted: String = config.chars().take(QUOTED).collect();
-    let remedy = Remedy::guided(say!("{}; pods that hang try again by themselves", fault.cure))
-        .command(format!("kubectl -n {ns} get net-attach-def {name} -o yaml > {name}.backup.yaml"))
-        .command(format!("kubectl -n {ns} edit net-attach-def {name}"));
-    let summary = say!("the {} network {} cannot be used: {}", network.role, network.selection.full_name(), fault.what);
-    Finding::critical(object.clone(), summary, remedy).at([network.place()]).evidence([Evidence::field(
-        &object,
-        "spec.config",
-        quoted,
-    )])
+fn finding(network: &StorageNetwork<'_>, (what, cure): Fault) -> Finding {
+    let remedy = network.changed(Remedy::guided(say!("{}; pods that hang try again by themselves", cure)), None);
+    let summary = say!("the {} network {} cannot be used: {}", network.role, network.name(), what);
+    network.finding(Severity::Critical, summary, remedy).evidence([network.quoted()])
 }
 
 #[cfg(test)]
@@ -192,7 +167,7 @@ mod tests {
         ] {
             let mut nad = NetworkAttachment::default();
             nad.spec.config = config.to_owned();
-            let found = fault(&nad).map(|fault| fault.what.english());
+            let found = fault(&nad).map(|(what, _)| what.english());
             match (found, expected) {
                 (None, None) => {}
                 (Some(found), Some(expected)) => assert!(found.contains(expected), "{config}: {found}"),

@@ -1,7 +1,8 @@
-use super::sandbox::{Blame, Failure, NO_MASTER, attachments, failures, quoted_after};
+use super::edit_nad;
+use super::sandbox::{Blame, Failure, each_blamed, quoted_after};
 use crate::check;
-use crate::check::{Answered, Finding, Place, Remedy};
-use crate::facts::{Cluster, Facts, Gap, Settled, both};
+use crate::check::{Answered, Finding, Remedy};
+use crate::facts::{Cluster, Facts, Gap};
 use crate::objects::multus::NetworkAttachment;
 use crate::say;
 
@@ -29,40 +30,31 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let cluster = facts.cluster()?;
-    let (failures, attachments) = both(failures(facts), attachments(facts).settled())?;
-    // They only tell which network it is.
-    let attachments = attachments.unwrap_or_default();
-    let blind = failures.blind.clone();
-    let guilty = failures.blamed_on(Blame::MasterMissing);
-    let findings = guilty.map(|failure| finding(cluster, &failure, attachments)).collect();
-    Ok(Answered::judged(findings).blind(blind))
+    each_blamed(facts, Blame::MasterMissing, finding)
 }
 
-fn finding(cluster: &Cluster, failure: &Failure<'_>, attachments: &[NetworkAttachment]) -> Finding {
-    let network = failure.network(attachments);
-    let (node, full) = (failure.node_name(), network.map(NetworkAttachment::full_name));
-    let named = quoted_after(&failure.error, NO_MASTER);
-    let master = named.unwrap_or("of that name");
-    let master_said = named.map_or_else(|| say!("of that name"), |master| say!("{}", master));
+fn finding(cluster: &Cluster, failure: &Failure<'_>, network: Option<&NetworkAttachment>) -> Finding {
+    let named = quoted_after(&failure.error, "failed to lookup master ");
+    let (node, master) = (failure.node_name(), named.map_or_else(|| say!("of that name"), |it| say!("{}", it)));
     let summary = say!(
         "{} has no interface {}, which {} gives as its master: {} cannot start there",
         node,
-        master_said,
-        full.as_ref().map_or_else(|| say!("the network"), |full| say!("the NAD {}", full)),
+        master,
+        network.map_or_else(|| say!("the network"), |nad| say!("the NAD {}", nad.full_name())),
         failure.victims(cluster)
     );
-    let mut remedy = Remedy::guided(say!(
-        "give {} a link of the name {}, as the other nodes have it; if none has, correct master in the NAD",
+    let link = named.map_or_else(|| "<master>".to_owned(), crate::shell::quoted);
+    let remedy = Remedy::proved(say!(
+        "give {} a link of the name {} (by netplan, udev or a bond), as the other nodes have it; if none has, correct master in the NAD",
         node,
-        master_said
-    ));
-    if !failure.node.is_empty() {
-        remedy = remedy.command(format!("kubectl debug node/{} -it --image=busybox -- ip link", failure.node));
-    }
-    if let Some(NetworkAttachment { metadata, .. }) = network {
-        let (ns, name) = (&metadata.namespace, &metadata.name);
-        remedy = remedy.command(format!("kubectl -n {ns} get net-attach-def {name} -o jsonpath='{{.spec.config}}'"));
-    }
-    failure.finding(cluster, failure.object(), summary, remedy).detail(master).at(full.map(Place::Network))
+        master
+    ))
+    .command(format!("ip -br link  # on {}", node.english()))
+    .later(
+        "if it shows the card under another name, until the next boot",
+        &format!("ip link property add dev <interface> altname {link}  # on {}", node.english()),
+    );
+    let edit = network.map(|nad| edit_nad(&nad.metadata.namespace, &nad.metadata.name));
+    let remedy = edit.iter().fold(remedy, |remedy, edit| remedy.later("if no node has that name", edit));
+    failure.finding(cluster, failure.object(), summary, remedy).detail(named.unwrap_or("of that name"))
 }

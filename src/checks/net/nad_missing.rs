@@ -1,6 +1,7 @@
 use std::collections::BTreeMap;
 
-use super::sandbox::{Blame, Failures, failures, missing_nad};
+use super::sandbox::{Blame, failures, missing_nad};
+use super::some_of;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::facts::{Facts, Gap, both, kinds};
@@ -37,17 +38,15 @@ check! {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.ceph_cluster()?;
     let (attachments, failures) = both(facts.network_attachments(), failures(facts))?;
-    let Failures { groups, blind } = failures;
     let mut findings: Vec<Finding> = Vec::new();
     if cluster.spec.network.provider == "multus" {
         findings.extend(
             cluster.spec.network.selectors.iter().filter_map(|(role, text)| selector(cluster, role, text, attachments)),
         );
     }
-    let mut asked: BTreeMap<(&str, &str), &Event> = BTreeMap::new();
-    for event in groups.iter().filter(|group| group.blame == Blame::NadMissing).flat_map(|group| &group.events) {
-        asked.extend(missing_nad(&event.message).map(|nad| (nad, *event)));
-    }
+    let events = failures.blamed_on(Blame::NadMissing).flat_map(|failure| &failure.events);
+    let asked: BTreeMap<(&str, &str), &Event> =
+        events.filter_map(|it| Some((missing_nad(&it.message)?, *it))).collect();
     let absent = |ns: &str, name: &str| {
         attachments.iter().all(|nad| (nad.metadata.namespace.as_str(), nad.metadata.name.as_str()) != (ns, name))
     };
@@ -58,7 +57,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let severity = if ours { Severity::Critical } else { Severity::Warning };
         missing(severity, &selection, who, attachments).evidence([Evidence::event(event)])
     }));
-    Ok(Answered::judged(findings).blind(blind))
+    Ok(Answered::judged(findings).blind(failures.blind))
 }
 
 fn selector(cluster: &CephCluster, role: &str, text: &str, attachments: &[NetworkAttachment]) -> Option<Finding> {
@@ -104,49 +103,21 @@ fn missing(severity: Severity, selection: &Selection, who: Text, attachments: &[
         None => say!("{} asks for the NAD {}, which does not exist", who, full),
     };
     let object = ObjectRef::new(kinds::NETWORK_ATTACHMENT, &selection.ns, &selection.name);
+    let names = some_of(attachments.iter().map(NetworkAttachment::full_name), 8).english();
+    let there = Evidence::field(&object, "NADs that exist", if attachments.is_empty() { "none" } else { &names });
     let remedy = remedy.later(
         "from its manifest or a backup",
         &format!("kubectl -n {} apply -f <file>", crate::shell::quoted(&selection.ns)),
     );
-    Finding::new(severity, object, summary, remedy.command("kubectl get net-attach-def -A")).at([Place::Network(full)])
+    Finding::new(severity, object, summary, remedy).at([Place::Network(full)]).evidence(near.is_none().then_some(there))
 }
 
 /// The same name in another namespace, or a name that differs by a slip of the hand.
 fn nearest(selection: &Selection, attachments: &[NetworkAttachment]) -> Option<String> {
     let distance = |nad: &&NetworkAttachment| {
         let elsewhere = usize::from(nad.metadata.namespace != selection.ns);
-        2 * distance(&nad.metadata.name, &selection.name) + elsewhere
+        2 * strsim::levenshtein(&nad.metadata.name, &selection.name) + elsewhere
     };
     let near = attachments.iter().min_by_key(distance)?;
     (distance(&near) <= 5).then(|| near.full_name())
-}
-
-/// Letters to change, add or take away.
-fn distance(a: &str, b: &str) -> usize {
-    let b: Vec<char> = b.chars().collect();
-    let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (i, from) in a.chars().enumerate() {
-        let mut diagonal = row[0];
-        row[0] = i + 1;
-        for (j, to) in b.iter().enumerate() {
-            let change = diagonal + usize::from(from != *to);
-            diagonal = row[j + 1];
-            row[j + 1] = change.min(diagonal + 1).min(row[j] + 1);
-        }
-    }
-    row[b.len()]
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn slips_of_the_hand_are_near() {
-        for (a, b, expected) in
-            [("public-net", "public-net", 0), ("public-net", "public", 4), ("pubilc", "public", 2), ("", "ab", 2)]
-        {
-            assert_eq!(distance(a, b), expected, "{a} {b}");
-        }
-    }
 }

@@ -1,6 +1,6 @@
 use super::{StorageNetwork, storage_networks};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, Remedy};
+use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::facts::{Facts, Gap};
 use crate::objects::multus::{Ipam, NetworkAttachment, Span};
 use crate::say;
@@ -66,23 +66,17 @@ fn finding(public: &StorageNetwork<'_>, cluster: &StorageNetwork<'_>, (a, b): (&
     let written = |span: &Span| say!("{} to {} in {}", span.first, span.last, span.subnet);
     let summary = say!(
         "the public network {} ({}) and the cluster network {} ({}) give the same addresses, and neither knows what the other gave",
-        public.selection.full_name(),
+        public.name(),
         written(a),
-        cluster.selection.full_name(),
+        cluster.name(),
         written(b)
     );
-    let (ns, name) = (&cluster.selection.ns, &cluster.selection.name);
     let remedy = Remedy::proved(say!(
         "give the cluster network a subnet that nothing else uses, then restart the OSDs one failure domain at a time"
-    ))
-    .command(format!("kubectl -n {ns} get net-attach-def {name} -o yaml > {name}.backup.yaml"))
-    .command(format!("kubectl -n {ns} edit net-attach-def {name}"));
-    let evidence = [(public, a), (cluster, b)]
-        .map(|(network, span)| Evidence::field(&network.object(), "spec.config ipam", written(span).english()));
-    Finding::warning(cluster.object(), summary, remedy)
-        .also([public.object()])
-        .at([public.place(), cluster.place()])
-        .evidence(evidence)
+    ));
+    let evidence = [(public, a), (cluster, b)].map(|(network, span)| network.config("ipam", written(span).english()));
+    let finding = cluster.finding(Severity::Warning, summary, cluster.changed(remedy, None));
+    finding.also([public.object()]).at([public.place()]).evidence(evidence)
 }
 
 #[cfg(test)]

@@ -3,10 +3,10 @@ use std::net::IpAddr;
 
 use super::nad_default_route::severity;
 use super::own_networks::{Own, own_networks};
-use super::{StorageNetwork, daemon_rows, storage_networks};
+use super::{StorageNetwork, daemon_rows, multus_networks, overlap};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::facts::tables::PodRow;
+use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, both};
 use crate::lang::listed;
 use crate::say;
@@ -42,12 +42,8 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let networks = storage_networks(facts)?;
-    if networks.is_empty() {
-        return Ok(Answered::NotApplicable("the cluster's network provider is not Multus"));
-    }
-    let ranged: Vec<_> =
-        networks.iter().filter_map(|network| Some((network, network.attachment?.ipam().spans()))).collect();
+    let networks = multus_networks(facts)?;
+    let ranged: Vec<_> = networks.iter().map(|network| (network, network.ipam().spans())).collect();
     if ranged.iter().all(|(_, spans)| spans.is_empty()) {
         return Ok(Answered::NotApplicable("the NADs name no range: their addresses come from elsewhere"));
     }
@@ -59,9 +55,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (own, blind) = own_networks(facts, &rows)?;
     let mut findings = Vec::new();
     for (network, spans) in &ranged {
-        let meets =
-            |own: &&Own| spans.iter().any(|span| span.subnet.contains(&own.net) || own.net.contains(&span.subnet));
-        let met: Vec<&Own> = own.iter().filter(meets).collect();
+        let met: Vec<&Own> = own.iter().filter(|own| spans.iter().any(|it| overlap(&it.subnet, &own.net))).collect();
         if !met.is_empty() {
             findings.push(routed(network, &met, severity(facts)?));
             continue;
@@ -69,8 +63,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let taken = |address: &str| address.parse::<IpAddr>().is_ok_and(|ip| spans.iter().any(|span| span.holds(ip)));
         let taken: Vec<_> = nodes.iter().filter(|node| taken(&node.address)).collect();
         if !taken.is_empty() {
-            let taken: Vec<(&str, &str)> =
-                taken.iter().map(|node| (node.name.as_str(), node.address.as_str())).collect();
             findings.push(given_away(network, &taken));
         }
     }
@@ -87,7 +79,7 @@ fn routed(network: &StorageNetwork<'_>, met: &[&Own], severity: Severity) -> Fin
     let summary = say!(
         "the {} network {} overlaps the cluster's own network: {} lies in the subnet that Ceph pods reach over the storage interface",
         network.role,
-        network.selection.full_name(),
+        network.name(),
         what
     );
     finding(network, severity, summary, Remedy::proved(say!(
@@ -96,34 +88,25 @@ fn routed(network: &StorageNetwork<'_>, met: &[&Own], severity: Severity) -> Fin
 }
 
 /// Nodes may share the subnet, but not what is handed out of it.
-fn given_away(network: &StorageNetwork<'_>, taken: &[(&str, &str)]) -> Finding {
-    let all = taken.iter().map(|(node, address)| say!("{} of {}", address, node));
+fn given_away(network: &StorageNetwork<'_>, taken: &[&NodeRow]) -> Finding {
+    let all = taken.iter().map(|node| say!("{} of {}", node.address, node.name));
     let summary = say!(
         "the {} network {} may give a daemon an address that a node has: {}",
         network.role,
-        network.selection.full_name(),
+        network.name(),
         listed(all)
     );
     let remedy = Remedy::proved(say!(
         "exclude the nodes' addresses from the range of the NAD (exclude, or its start and end); daemons that already have one of them get another by a restart"
     ));
-    finding(network, Severity::Warning, summary, remedy).evidence(
-        taken
-            .iter()
-            .take(4)
-            .map(|(node, address)| Evidence::field(&ObjectRef::node(node), "status.addresses", address)),
-    )
+    let seen =
+        taken.iter().map(|node| Evidence::field(&ObjectRef::node(&node.name), "status.addresses", &node.address));
+    finding(network, Severity::Warning, summary, remedy).evidence(seen.take(4))
 }
 
 fn finding(network: &StorageNetwork<'_>, severity: Severity, summary: Text, remedy: Remedy) -> Finding {
-    let (ns, name) = (&network.selection.ns, &network.selection.name);
-    let object = network.object();
-    let ranges = network.attachment.map_or_else(Vec::new, |nad| nad.ipam().spans());
-    let range = ranges.iter().map(|span| {
-        Evidence::field(&object, "spec.config ipam", format!("{} to {} in {}", span.first, span.last, span.subnet))
-    });
-    let remedy = remedy
-        .command(format!("kubectl -n {ns} get net-attach-def {name} -o yaml > {name}.backup.yaml"))
-        .command(format!("kubectl -n {ns} edit net-attach-def {name}"));
-    Finding::new(severity, object.clone(), summary, remedy).at([network.place()]).evidence(range)
+    let ranges = network.ipam().spans().into_iter().map(|it| format!("{} to {} in {}", it.first, it.last, it.subnet));
+    network
+        .finding(severity, summary, network.changed(remedy, None))
+        .evidence(ranges.map(|it| network.config("ipam", it)))
 }

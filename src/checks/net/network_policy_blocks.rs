@@ -1,11 +1,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-use super::gateway_egress;
 use super::policies::{Direction, Leg, blockers};
 use super::traffic::{AMONG_DAEMONS, DAEMON_PORTS, MON_PORTS, Party, Pods, TO_MONS, parties, suffers};
+use super::{gateway_egress, list};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::csi::{Plugin, driver_object, plugins};
 use crate::checks::mon::EXTERNAL;
 use crate::checks::opr::operator_object;
@@ -135,34 +135,29 @@ fn find_blocked<'s>(
 fn finding(facts: &Facts<'_>, severity: Severity, group: &[&Blocked<'_>]) -> Result<Finding, Gap> {
     let guilty: BTreeMap<&str, &NetworkPolicy> =
         group.iter().flat_map(|it| it.policies.iter().map(|policy| (policy.metadata.name.as_str(), *policy))).collect();
-    let objects: Vec<ObjectRef> =
-        guilty.values().map(|policy| ObjectRef::of::<NetworkPolicy>(&policy.metadata)).collect();
-    let legs: Vec<Text> = group
-        .iter()
-        .map(|it| match it.legs {
-            (from, to) if from == to => say!("{} from each other", from.told()),
-            (from, to) => say!("{} from {}", from.told(), to.told()),
-        })
-        .collect();
-    let names = guilty.keys().copied().collect::<Vec<_>>().join(", ");
+    let legs = group.iter().map(|it| match it.legs {
+        (from, to) if from == to => say!("{} from each other", from.told()),
+        (from, to) => say!("{} from {}", from.told(), to.told()),
+    });
+    let (names, legs) = (list(guilty.keys()), listed(legs));
+    let objects: Vec<ObjectRef> = guilty.values().map(|it| ObjectRef::of::<NetworkPolicy>(&it.metadata)).collect();
     let summary = if severity == Severity::Critical && group.iter().all(|it| it.is_half) {
-        say!("the NetworkPolicy {} does not allow port 3300 of the monitors, and so keeps {}", names, listed(legs))
+        say!("the NetworkPolicy {} does not allow port 3300 of the monitors, and so keeps {}", names, legs)
     } else if severity == Severity::Critical {
-        say!("the NetworkPolicy {} keeps {}", names, listed(legs))
+        say!("the NetworkPolicy {} keeps {}", names, legs)
     } else {
         say!(
             "the NetworkPolicy {} should keep {}, but does not: the CNI ignores policies, or the connections are older than the policy",
             names,
-            listed(legs)
+            legs
         )
     };
     let mut remedy = Remedy::guided(say!(
         "allow the pods of the cluster's and the operator's namespace to reach the monitors (3300, 6789), mgr and OSDs (6800-7568), also in egress rules if there are any; policies add up, so one more that allows this is enough"
     ));
-    for policy in guilty.values() {
-        let (ns, name) = (&policy.metadata.namespace, &policy.metadata.name);
-        remedy = remedy.command(format!("kubectl -n {ns} edit networkpolicy {name}"));
-    }
+    remedy
+        .commands
+        .extend(objects.iter().map(|it| format!("kubectl -n {} edit networkpolicy {}", it.namespace, it.name)));
     let evidence = group.iter().flat_map(|it| it.policies.iter().map(move |policy| evidence(it, policy)));
     let mut finding = Finding::new(severity, objects[0].clone(), summary, remedy)
         .also(objects[1..].iter().cloned())
@@ -195,11 +190,11 @@ fn finding(facts: &Facts<'_>, severity: Severity, group: &[&Blocked<'_>]) -> Res
 
 fn evidence(blocked: &Blocked<'_>, policy: &NetworkPolicy) -> Evidence {
     let selector = &policy.spec.pod_selector;
-    let labels: Vec<String> = selector.match_labels.iter().map(|(key, value)| format!("{key}={value}")).collect();
+    let labels = selector.match_labels.iter().map(|(key, value)| format!("{key}={value}"));
     let more =
         selector.match_expressions.iter().map(|it| format!("{} {} {}", it.key, it.operator, it.values.join("|")));
-    let chosen: Vec<String> = labels.into_iter().chain(more).collect();
-    let chosen = if chosen.is_empty() { "every pod".to_owned() } else { chosen.join(", ") };
+    let chosen = list(labels.chain(more));
+    let chosen = if chosen.is_empty() { "every pod" } else { &chosen };
     let (from, to) = blocked.legs;
     let (selected, peer) = if blocked.side == Direction::Ingress { (to, from) } else { (from, to) };
     let rules = match blocked.side.rules(policy).len() {

@@ -4,9 +4,10 @@
 //! the daemon belongs to. Where Multus was chosen on a running cluster, that may not have come: the Deployment then
 //! still tells the daemon to announce the address of its pod (`--public-addr=$(ROOK_POD_IP)`).
 
-use super::{StorageNetwork, daemon_place};
+use super::{StorageNetwork, daemon_place, list};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::img::is_rolling;
+use crate::checks::opr::restart;
 use crate::facts::{Cluster, Facts, Gap, kinds};
 use crate::objects::kube::Pod;
 use crate::objects::multus::NETWORKS;
@@ -22,30 +23,24 @@ pub(super) fn never_attached(
     let Some(public) = networks.iter().find(|network| network.role == "public") else { return Ok(None) };
     let old: Vec<&Pod> = pods.iter().copied().filter(|pod| never_asked(pod)).collect();
     let [first, rest @ ..] = old.as_slice() else { return Ok(None) };
-    let network = public.selection.full_name();
     let daemons: Vec<Place> = old.iter().filter_map(|pod| daemon_place(pod)).collect();
     let names =
-        daemons.iter().filter_map(|place| if let Place::Daemon(name) = place { Some(name.as_str()) } else { None });
-    let names = names.collect::<Vec<_>>().join(", ");
+        list(daemons.iter().filter_map(|place| if let Place::Daemon(name) = place { Some(name) } else { None }));
     let summary = say!(
         "{} runs on the pod network and not on the storage network {}: its Deployment is from before Multus was chosen",
         names,
-        network
+        public.name()
     );
     let remedy = Remedy::guided(say!(
         "restart the operator, which then writes these Deployments again with the network; a restart of the daemons alone changes nothing"
     ))
-    .command(format!("kubectl -n {} rollout restart deployment rook-ceph-operator", cluster.operator_ns));
+    .command(restart(&cluster.operator_ns));
     // The operator comes to one daemon after the other.
     let at_work = is_rolling(facts.ceph_cluster()?, facts.now());
     let severity = if at_work { Severity::Info } else { Severity::Warning };
     let lines = old.iter().map(|pod| Evidence::field(&ObjectRef::pod(pod), NETWORKS, "absent"));
-    Ok(Some(
-        Finding::new(severity, deployment(first), summary, remedy)
-            .also(rest.iter().map(|pod| deployment(pod)))
-            .at(daemons)
-            .evidence(lines),
-    ))
+    let finding = Finding::new(severity, deployment(first), summary, remedy);
+    Ok(Some(finding.also(rest.iter().map(|pod| deployment(pod))).at(daemons).evidence(lines)))
 }
 
 /// Without the annotation nobody asked; with one that names other networks, an administrator did.
@@ -54,6 +49,6 @@ fn never_asked(pod: &Pod) -> bool {
 }
 
 fn deployment(pod: &Pod) -> ObjectRef {
-    let name = pod.stable_name();
-    ObjectRef::new(kinds::DEPLOYMENT, &pod.metadata.namespace, name.split('@').next().unwrap_or(&name))
+    let name = pod.workload().map_or(pod.metadata.name.as_str(), |(_, name)| name);
+    ObjectRef::new(kinds::DEPLOYMENT, &pod.metadata.namespace, name)
 }

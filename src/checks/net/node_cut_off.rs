@@ -3,6 +3,8 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 
+use super::overlap;
+use super::recreate::others_on;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::mon::{self, Quorum, mons, quorum};
@@ -36,18 +38,12 @@ check! {
 }
 
 /// Annotations of nodes in which a CNI plugin writes where other nodes find this one.
-const ANNOUNCED: &[(Plugin, &str)] = &[
-    (Plugin::Calico, "projectcalico.org/IPv4Address"),
-    (Plugin::Calico, "projectcalico.org/IPv6Address"),
-    (Plugin::Flannel, "flannel.alpha.coreos.com/public-ip"),
-    (Plugin::Flannel, "flannel.alpha.coreos.com/public-ipv6"),
+const ANNOUNCED: &[(&str, &str)] = &[
+    ("Calico", "projectcalico.org/IPv4Address"),
+    ("Calico", "projectcalico.org/IPv6Address"),
+    ("Flannel", "flannel.alpha.coreos.com/public-ip"),
+    ("Flannel", "flannel.alpha.coreos.com/public-ipv6"),
 ];
-
-#[derive(Clone, Copy)]
-enum Plugin {
-    Calico,
-    Flannel,
-}
 
 /// Daemons that run and are not heard, by node.
 type Unheard<'s> = BTreeMap<&'s str, BTreeSet<Place>>;
@@ -62,7 +58,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::passed().blind(blind));
     }
     let (nodes, daemon_sets) = both(facts.list::<Node>(None, Select::all()), facts.daemon_sets())?;
-    let strays = ANNOUNCED.iter().flat_map(|(plugin, key)| strays(*plugin, key, nodes));
+    let strays = ANNOUNCED.iter().flat_map(|(plugin, key)| strays(plugin, key, nodes));
     let cut_off = strays.filter_map(|stray| Some((unheard.get(stray.node.metadata.name.as_str())?, stray)));
     let mut findings: Vec<Finding> = cut_off.map(|(daemons, stray)| stray.finding(daemons, daemon_sets)).collect();
     if facts.installed(kinds::CILIUM_NODE)?
@@ -97,14 +93,14 @@ fn unheard<'s>(facts: &Facts<'s>, blind: &mut Vec<Unknown>) -> Result<Unheard<'s
 
 /// A node that others look for at an address which is not its own.
 struct Stray<'s> {
-    plugin: Plugin,
+    plugin: &'static str,
     annotation: &'static str,
     node: &'s Node,
     address: IpAddr,
 }
 
 /// None unless most other nodes announce one of their own.
-fn strays<'s>(plugin: Plugin, annotation: &'static str, nodes: &'s [Node]) -> Vec<Stray<'s>> {
+fn strays<'s>(plugin: &'static str, annotation: &'static str, nodes: &'s [Node]) -> Vec<Stray<'s>> {
     let announced = nodes.iter().filter_map(|node| {
         let address = node.metadata.annotations.get(annotation)?.split('/').next()?.parse().ok()?;
         Some(Stray { plugin, annotation, node, address })
@@ -120,27 +116,20 @@ impl Stray<'_> {
         let object = ObjectRef::of::<Node>(&self.node.metadata);
         let own = self.node.status.addresses.iter().find(|own| own.kind == "InternalIP");
         let own = own.map_or("", |own| own.address.as_str());
-        let plugin = match self.plugin {
-            Plugin::Calico => "Calico",
-            Plugin::Flannel => "Flannel",
-        };
         let summary = say!(
             "nobody reaches the pods on {}: {} took {} for the address of the node, which is {}",
             name,
-            plugin,
+            self.plugin,
             self.address,
             own
         );
         let remedy = match self.plugin {
-            Plugin::Calico => by_calico(name, daemon_sets),
-            Plugin::Flannel => by_flannel(name, own, daemon_sets),
+            "Calico" => by_calico(name, daemon_sets),
+            _ => by_flannel(name, own, daemon_sets),
         };
-        Finding::critical(object.clone(), summary, remedy).at(daemons.iter().cloned()).at([Place::node(name)]).evidence(
-            [
-                Evidence::field(&object, format!("metadata.annotations[{}]", self.annotation), self.address),
-                Evidence::field(&object, "status.addresses[InternalIP]", own),
-            ],
-        )
+        let annotated = Evidence::field(&object, format!("metadata.annotations[{}]", self.annotation), self.address);
+        let seen = [annotated, Evidence::field(&object, "status.addresses[InternalIP]", own)];
+        Finding::critical(object, summary, remedy).at(daemons.iter().cloned()).at([Place::node(name)]).evidence(seen)
     }
 }
 
@@ -176,13 +165,13 @@ fn by_flannel(node: &str, own: &str, daemon_sets: &[DaemonSet]) -> Remedy {
             "name the interface that has {} to Flannel: flannel-iface in /etc/rancher/k3s/config.yaml on {}. Restart K3s there; the daemons of Ceph come back by themselves",
             own,
             node
-        )),
+        ))
+        .later("when the file is changed", &format!("systemctl try-restart 'k3s*'  # on {node}")),
     }
 }
 
 /// Nodes whose pods get addresses from one range; told once for each two, where daemons of one are not heard.
 fn shared_ranges(nodes: &[CiliumNode], unheard: &Unheard<'_>) -> Vec<Finding> {
-    let overlap = |one: &IpNet, other: &IpNet| one.contains(other) || other.contains(one);
     let mut findings = Vec::new();
     for (at, one) in nodes.iter().enumerate() {
         for other in &nodes[at + 1..] {
@@ -218,7 +207,7 @@ fn one_range(one: &CiliumNode, other: &CiliumNode, range: IpNet, unheard: &Unhea
         older.name
     ))
     .command("kubectl -n kube-system rollout restart deployment cilium-operator")
-    .command(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={}", newer.name));
+    .command(others_on(&newer.name));
     let objects = [newer, older].map(ObjectRef::of::<CiliumNode>);
     let daemons = [newer, older].into_iter().filter_map(|meta| unheard.get(meta.name.as_str())).flatten();
     let seen = objects.clone().map(|object| Evidence::field(&object, "spec.ipam", range));

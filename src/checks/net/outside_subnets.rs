@@ -1,13 +1,11 @@
 //! Pods that got their address from another network plugin than Kube-OVN.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::net::IpAddr;
 
 use ipnet::IpNet;
 
-use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::node::daemon_of;
-use crate::facts::tables::PodRow;
+use super::recreate::{Addressed, address_of, readdressed};
+use crate::check::Finding;
 use crate::facts::{Facts, Gap, Settled, Unknown, kinds, known};
 use crate::lang::listed;
 use crate::objects::kube_ovn::Subnet;
@@ -21,7 +19,7 @@ const LOOKED_AT: usize = 4;
 /// The nodes whose pods all lie outside of every Subnet, while those of others lie inside.
 pub(super) fn findings(
     facts: &Facts<'_>,
-    pods: &[(&PodRow, IpAddr)],
+    pods: &[Addressed<'_>],
     blind: &mut Vec<Unknown>,
 ) -> Result<Vec<Finding>, Gap> {
     if !facts.installed(kinds::SUBNET)? {
@@ -29,9 +27,9 @@ pub(super) fn findings(
     }
     let Some(subnets) = known(facts.subnets().settled()?, blind) else { return Ok(Vec::new()) };
     let nets: Vec<IpNet> = subnets.iter().flat_map(Subnet::nets).collect();
-    let mut by_node: BTreeMap<&str, Vec<(&PodRow, IpAddr)>> = BTreeMap::new();
+    let mut by_node: BTreeMap<&str, Vec<Addressed<'_>>> = BTreeMap::new();
     pods.iter().for_each(|pod| by_node.entry(&pod.0.node).or_default().push(*pod));
-    let is_inside = |pod: &(&PodRow, IpAddr)| nets.iter().any(|net| net.contains(&pod.1));
+    let is_inside = |pod: &Addressed<'_>| nets.iter().any(|net| net.contains(&pod.1));
     let (right, wrong): (Vec<_>, Vec<_>) = by_node.into_iter().partition(|(_, pods)| pods.iter().any(is_inside));
     // Where it is so on many nodes, these addresses are given out in another way.
     if wrong.len() >= right.len() {
@@ -40,35 +38,24 @@ pub(super) fn findings(
     // A node may have more addresses than one, and pods on the host network have one of these.
     let suspects = wrong.iter().flat_map(|(_, pods)| pods.iter().take(LOOKED_AT).copied());
     let opened = facts.each(suspects, |facts, (row, _)| facts.pod(&row.ns, &row.name))?;
-    let own = opened.seen.iter().filter(|(_, pod)| !pod.spec.host_network).map(|(pod, _)| *pod);
-    let own: Vec<(&PodRow, IpAddr)> = own.collect();
     blind.extend(opened.blind);
-    let of_node = wrong.iter().map(|(node, _)| (*node, own.iter().filter(|(row, _)| row.node == *node).copied()));
-    let of_node = of_node.map(|(node, pods)| (node, pods.collect::<Vec<_>>()));
+    let own = || opened.seen.iter().filter(|(_, pod)| !pod.spec.host_network).map(|(pod, _)| *pod);
+    let of_node = wrong.iter().map(|(node, _)| (*node, own().filter(|(row, _)| row.node == *node).collect::<Vec<_>>()));
     Ok(of_node.filter(|(_, pods)| pods.len() >= SOME).map(|(node, pods)| finding(node, &pods)).collect())
 }
 
-fn finding(node: &str, pods: &[(&PodRow, IpAddr)]) -> Finding {
+fn finding(node: &str, pods: &[Addressed<'_>]) -> Finding {
     let addresses: BTreeSet<String> = pods.iter().take(3).map(|(_, address)| address.to_string()).collect();
     let summary = say!(
         "pods on node {} have addresses that no Subnet of Kube-OVN holds ({}), so nothing reaches them: another CNI configuration was taken there",
         node,
         listed(&addresses)
     );
-    let remedy = Remedy::proved(say!(
+    let cure = say!(
         "move the configurations of other tools, such as Podman or CRI-O, away from /etc/cni/net.d on {}, and restart the Multus pod there, which takes the first file by name when it starts. Then delete the pods of that node that are on the pod network, CoreDNS among them; they come back with right addresses",
         node
-    ))
-    .command(format!("ls /etc/cni/net.d  # on {node}"))
-;
+    );
     let restart = format!("kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}");
-    let remedy = super::recreate::readdressed(remedy, node, Some(&restart), pods.iter().map(|(row, _)| *row));
-    let seen = pods
-        .iter()
-        .take(4)
-        .map(|(row, address)| Evidence::field(&ObjectRef::pod_row(row, &row.ns, ""), "status.podIP", address));
-    Finding::critical(ObjectRef::node(node), summary, remedy)
-        .at([Place::node(node)])
-        .at(pods.iter().filter_map(|(row, _)| daemon_of(row)))
-        .evidence(seen)
+    let seen = pods.iter().take(4).map(|(row, address)| address_of(row, address));
+    readdressed(node, (summary, cure), Some(restart), pods).evidence(seen)
 }

@@ -8,7 +8,7 @@ use ipnet::IpNet;
 use crate::check::{Evidence, ObjectRef, Text};
 use crate::checks::mon::PREFIX;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds};
+use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds, known};
 use crate::objects::kube::{ConfigMap, Node, Pod, Service};
 use crate::objects::kube_ovn::Subnet;
 use crate::say;
@@ -25,13 +25,11 @@ const NODES: usize = 3;
 
 /// What is recorded of pods and Services, and what could not be read; the rows are of pods on the default network.
 pub(crate) fn own_networks(facts: &Facts<'_>, rows: &[&PodRow]) -> Result<(Vec<Own>, Vec<Unknown>), Gap> {
-    let named = both(services(facts), service_ranges(facts));
-    let (named, pods) = both(named, both(subnets(facts), pod_ranges(facts, rows)))?;
-    let (mut own, mut blind) = (Vec::new(), Vec::new());
-    for (found, unread) in [named.0, named.1, pods.0, pods.1] {
-        own.extend(found);
-        blind.extend(unread);
-    }
+    let named = both(services(facts).settled(), service_ranges(facts));
+    let ((services, ranges), (subnets, pods)) = both(named, both(subnets(facts).settled(), pod_ranges(facts, rows)))?;
+    let mut blind: Vec<Unknown> = ranges.1.into_iter().chain(pods.1).collect();
+    let [services, subnets] = [services, subnets].map(|read| known(read, &mut blind).unwrap_or_default());
+    let mut own: Vec<Own> = [services, ranges.0, subnets, pods.0].into_iter().flatten().collect();
     own.extend(rows.iter().filter_map(|row| pod_address(row)));
     Ok((own, blind))
 }
@@ -39,12 +37,8 @@ pub(crate) fn own_networks(facts: &Facts<'_>, rows: &[&PodRow]) -> Result<(Vec<O
 /// What one source knows, and what kept it from knowing.
 type Known = (Vec<Own>, Option<Unknown>);
 
-fn services(facts: &Facts<'_>) -> Result<Known, Gap> {
-    let ns = facts.cluster()?.ns.as_str();
-    let services = match facts.list::<Service>(Some(ns), Select::all()).settled()? {
-        Ok(services) => services,
-        Err(unknown) => return Ok((Vec::new(), Some(unknown))),
-    };
+fn services(facts: &Facts<'_>) -> Result<Vec<Own>, Gap> {
+    let services = facts.list::<Service>(Some(&facts.cluster()?.ns), Select::all())?;
     let of_monitors = services.iter().filter(|service| service.metadata.name.starts_with(PREFIX));
     let own = of_monitors.flat_map(|service| {
         let object = ObjectRef::of::<Service>(&service.metadata);
@@ -53,7 +47,7 @@ fn services(facts: &Facts<'_>) -> Result<Known, Gap> {
             Some(Own { net: single(ip)?, what: say!("the address {} of {}", ip, object), evidence })
         })
     });
-    Ok((own.collect(), None))
+    Ok(own.collect())
 }
 
 /// From the API server's arguments; where no pod of it tells, from what kubeadm was given.
@@ -86,24 +80,18 @@ fn ranges(object: &ObjectRef, field: &str, text: &str) -> Vec<Own> {
 }
 
 /// Of the default network: those of other VPCs are apart, and an underlay may be the storage network itself.
-fn subnets(facts: &Facts<'_>) -> Result<Known, Gap> {
-    if !facts.installed(kinds::SUBNET)? {
-        return Ok((Vec::new(), None));
-    }
-    let all = match facts.list::<Subnet>(None, Select::all()).settled()? {
-        Ok(all) => all,
-        Err(unknown) => return Ok((Vec::new(), Some(unknown))),
-    };
+fn subnets(facts: &Facts<'_>) -> Result<Vec<Own>, Gap> {
+    let all: &[Subnet] = if facts.installed(kinds::SUBNET)? { facts.list(None, Select::all())? } else { &[] };
     let default = all.iter().filter(|subnet| subnet.spec.provider == "ovn" && subnet.spec.vpc == "ovn-cluster");
     let own = default.flat_map(|subnet| {
         let object = ObjectRef::of::<Subnet>(&subnet.metadata);
-        let nets = subnet.spec.cidr_block.split(',').filter_map(|text| text.trim().parse::<IpNet>().ok());
-        nets.map(move |net| {
-            let evidence = Evidence::field(&object, "spec.cidrBlock", net);
-            Own { net, what: say!("the pod range {} of {}", net, object), evidence }
-        })
+        subnet.nets().into_iter().map(move |net| pod_range(&object, "spec.cidrBlock", net))
     });
-    Ok((own.collect(), None))
+    Ok(own.collect())
+}
+
+fn pod_range(object: &ObjectRef, field: &str, net: IpNet) -> Own {
+    Own { net, what: say!("the pod range {} of {}", net, object), evidence: Evidence::field(object, field, net) }
 }
 
 /// A node's range counts if a pod there lives in it: some networks have a range of their own and ignore it.
@@ -122,12 +110,7 @@ fn pod_ranges(facts: &Facts<'_>, rows: &[&PodRow]) -> Result<Known, Gap> {
             let here = rows.iter().filter(|row| row.node == node.metadata.name);
             here.filter_map(|row| row.ip.parse::<IpAddr>().ok()).any(|ip| net.contains(&ip))
         };
-        nets.filter(lives)
-            .map(move |net| {
-                let evidence = Evidence::field(&object, "spec.podCIDRs", net);
-                Own { net, what: say!("the pod range {} of {}", net, object), evidence }
-            })
-            .collect::<Vec<_>>()
+        nets.filter(lives).map(|net| pod_range(&object, "spec.podCIDRs", net)).collect::<Vec<_>>()
     });
     Ok((own.collect(), opened.blind.into_iter().next()))
 }

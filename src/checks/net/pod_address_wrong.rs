@@ -4,6 +4,7 @@ use std::net::IpAddr;
 use ipnet::IpNet;
 
 use super::outside_subnets;
+use super::recreate::{Addressed, address_of, readdressed};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::csi::{Plugin, driver_object, plugins};
@@ -48,9 +49,6 @@ check! {
 /// may be the same, and the others are well, too.
 const OWN_RANGES: &[&str] = &["cilium", "anetd", "ovnkube-node"];
 
-/// A pod on the pod network, and its address.
-type Addressed<'s> = (&'s PodRow, IpAddr);
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (pods, nodes) = both(rook_pods(facts), facts.nodes())?;
     // A namespace of operator and cluster in one is in two tables.
@@ -70,13 +68,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     addressed.iter().for_each(|(_, address)| *users.entry(*address).or_default() += 1);
     let twice = |address: &IpAddr| users.get(address).is_some_and(|users| *users > 1);
     let out = outside(&addressed, ranges).into_iter().flat_map(|(_, pods)| pods);
-    let suspects: BTreeMap<&str, &PodRow> = addressed
-        .iter()
-        .filter(|(_, address)| twice(address))
-        .copied()
-        .chain(out)
-        .map(|(row, _)| (row.name.as_str(), row))
-        .collect();
+    let suspects = addressed.iter().filter(|(_, address)| twice(address)).copied().chain(out);
+    let suspects: BTreeMap<&str, &PodRow> = suspects.map(|(row, _)| (row.name.as_str(), row)).collect();
     let opened = facts.each(suspects.values().copied(), |facts, row| facts.pod(&row.ns, &row.name))?;
     let is_proved = |row: &PodRow| opened.seen.iter().any(|(it, pod)| it.name == row.name && !pod.spec.host_network);
     addressed.retain(|(row, _)| !suspects.contains_key(row.name.as_str()) || is_proved(row));
@@ -165,26 +158,17 @@ fn out_of_range(node: &Node, pods: &[Addressed<'_>], nodes: &[Node]) -> Finding 
         listed(&node.spec.pod_cidrs),
         names
     );
-    let remedy = Remedy::proved(say!(
+    let cure = say!(
         "leave only the configuration of the cluster's CNI plugin in /etc/cni/net.d on {}: the first file by name counts, and here that is another one, mostly the default of the container runtime (10-containerd-net.conflist, 100-crio-bridge.conflist). Then delete the pods on that node that are on the pod network; they come back with right addresses",
         name
-    ))
-    .command(format!("ls /etc/cni/net.d  # on {name}"));
-    let remedy = super::recreate::readdressed(remedy, name, None, pods.iter().map(|(row, _)| *row));
+    );
     let owner = |address: &IpAddr| nodes.iter().find(|other| ranges(other).iter().any(|range| range.contains(address)));
     let evidence = pods.iter().take(4).map(|(row, address)| {
         let whose =
             owner(address).map(|other| format!(", in the range of {}", other.metadata.name)).unwrap_or_default();
-        Evidence {
-            from: format!("Pod {}/{}", row.ns, row.name),
-            field: "status.podIP".into(),
-            at: None,
-            excerpt: format!("{address}{whose}"),
-        }
+        address_of(row, format!("{address}{whose}"))
     });
-    Finding::critical(object.clone(), summary, remedy)
-        .at([Place::node(name)])
-        .at(pods.iter().filter_map(|(row, _)| daemon_of(row)))
+    readdressed(name, (summary, cure), None, pods)
         .evidence([Evidence::field(&object, "spec.podCIDRs", node.spec.pod_cidrs.join(", "))])
         .evidence(evidence)
 }
@@ -203,17 +187,11 @@ fn given_twice(address: IpAddr, one: &PodRow, other: &PodRow) -> Finding {
     ))
     .command(format!("kubectl -n {} delete pod {}", one.ns, one.name))
     .command(format!("ls /etc/cni/net.d  # on {} and {}", one.node, other.node));
-    let status = |row: &PodRow| Evidence {
-        from: format!("Pod {}/{}", row.ns, row.name),
-        field: "status.podIP".into(),
-        at: None,
-        excerpt: address.to_string(),
-    };
     let object = |row: &PodRow| ObjectRef::pod_row(row, &row.ns, row.name.as_str());
     Finding::critical(object(one), summary, remedy)
         .also([object(other)])
         .detail(address.to_string())
         .at([one, other].into_iter().filter_map(daemon_of))
         .at([Place::node(&one.node), Place::node(&other.node)])
-        .evidence([status(one), status(other)])
+        .evidence([one, other].map(|row| address_of(row, address)))
 }

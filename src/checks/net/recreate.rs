@@ -1,53 +1,71 @@
 //! The commands by which a person recreates the pods that have a network.
 
 use std::collections::BTreeMap;
+use std::net::IpAddr;
 
-use crate::check::Remedy;
+use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::ceph::ceph_command;
+use crate::checks::node::daemon_of;
+use crate::checks::opr::restart;
 use crate::facts::Cluster;
 use crate::facts::tables::PodRow;
 
 /// So many nodes are named with their OSDs; the others go the same way.
 const NODES_BY_HAND: usize = 12;
 
-/// With the steps that give pods right addresses on a node where another CNI configuration came first. `restart` is for a
-/// program that has read that one.
-pub(super) fn readdressed<'r>(
-    remedy: Remedy,
+/// A pod on the pod network, and its address.
+pub(super) type Addressed<'s> = (&'s PodRow, IpAddr);
+
+/// The finding about a node where another CNI configuration came first, with the steps that give its pods right
+/// addresses. `restart` is for a program that has read that configuration.
+pub(super) fn readdressed(
     node: &str,
-    restart: Option<&str>,
-    rows: impl Iterator<Item = &'r PodRow>,
-) -> Remedy {
-    let remedy =
-        remedy.later("for each file of another tool", &format!("mv /etc/cni/net.d/<file> /var/tmp/  # on {node}"));
-    let remedy = restart.into_iter().fold(remedy, |remedy, restart| remedy.later("then", restart));
-    let remedy = rows
-        .take(4)
-        .fold(remedy, |remedy, row| remedy.later("then", &format!("kubectl -n {} delete pod {}", row.ns, row.name)));
-    remedy.command(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}"))
+    (summary, cure): (Text, Text),
+    restart: Option<String>,
+    pods: &[Addressed<'_>],
+) -> Finding {
+    let remedy = Remedy::proved(cure)
+        .command(format!("ls /etc/cni/net.d  # on {node}"))
+        .later("for each file of another tool", &format!("mv /etc/cni/net.d/<file> /var/tmp/  # on {node}"));
+    let deletes = pods.iter().take(4).map(|(row, _)| format!("kubectl -n {} delete pod {}", row.ns, row.name));
+    let remedy = restart.into_iter().chain(deletes).fold(remedy, |remedy, step| remedy.later("then", &step));
+    Finding::critical(ObjectRef::node(node), summary, remedy.command(others_on(node)))
+        .at([Place::node(node)])
+        .at(pods.iter().filter_map(|(row, _)| daemon_of(row)))
+}
+
+/// The pods of all namespaces are not read.
+pub(super) fn others_on(node: &str) -> String {
+    let pods = format!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}");
+    format!("# delete each pod that still has an address of before, as this shows them: {pods}")
+}
+
+pub(super) fn address_of(row: &PodRow, address: impl std::fmt::Display) -> Evidence {
+    Evidence::field(&ObjectRef::pod_row(row, &row.ns, ""), "status.podIP", address)
 }
 
 /// The commands by which a person recreates the pods of these rows, in the same order. In a cluster that is still
-/// being made there is no quorum to keep, and the operator, which waits for the monitors, comes after them.
+/// being made there is no quorum to keep, and the operator, which waits for the monitors, comes after them. They may be
+/// pasted together, so none stops a monitor or an OSD that Ceph cannot spare.
 pub fn by_hand(cluster: &Cluster, rows: &[&PodRow], being_made: bool) -> Vec<String> {
     let ns = &cluster.ns;
     let mut commands = Vec::new();
     let delete = |pod: &str| format!("kubectl -n {ns} delete pod {pod}");
+    let if_spared = |ask: &str, pods: &str| format!("{} && {}", ceph_command(cluster, ask), delete(pods));
     let wait = |label: &str| format!("kubectl -n {ns} wait pod -l {label} --for=condition=Ready --timeout=10m");
     for kind in ["mon", "mgr", "mds", "rgw"] {
         let prefix = format!("rook-ceph-{kind}-");
         let of_kind = rows.iter().filter_map(|row| Some((*row, row.daemon_id(&prefix)?)));
-        for (at, (row, id)) in of_kind.filter(|(_, id)| !id.ends_with("-canary")).enumerate() {
-            match (kind, at) {
-                ("mon", _) if !being_made => commands.push(ceph_command(cluster, "quorum_status --format json-pretty")),
-                ("mgr", 0) => commands.push(format!("kubectl -n {ns} get pods -l app=rook-ceph-mgr -L mgr_role")),
-                _ => {}
-            }
+        for (row, id) in of_kind.filter(|(_, id)| !id.ends_with("-canary")) {
+            let restart = match kind {
+                "mon" if !being_made => if_spared(&format!("mon ok-to-stop {id}"), &row.name),
+                _ => delete(&row.name),
+            };
             let id = if kind == "rgw" { String::new() } else { format!(",ceph_daemon_id={id}") };
-            commands.extend([delete(&row.name), wait(&format!("app=rook-ceph-{kind}{id}"))]);
+            commands.extend([restart, wait(&format!("app=rook-ceph-{kind}{id}"))]);
         }
         if kind == "mon" && being_made && !commands.is_empty() {
-            commands.push(format!("kubectl -n {} rollout restart deployment rook-ceph-operator", cluster.operator_ns));
+            commands.push(restart(&cluster.operator_ns));
         }
     }
     let mut nodes: BTreeMap<&str, Vec<(i64, &str)>> = BTreeMap::new();
@@ -60,15 +78,13 @@ pub fn by_hand(cluster: &Cluster, rows: &[&PodRow], being_made: bool) -> Vec<Str
         osds.sort_unstable();
         let ids: Vec<String> = osds.iter().map(|(id, _)| id.to_string()).collect();
         let pods: Vec<&str> = osds.iter().map(|(_, name)| *name).collect();
-        commands.push(ceph_command(cluster, &format!("osd ok-to-stop {}", ids.join(" "))));
-        commands.push(delete(&pods.join(" ")));
-        commands.push(format!(
-            "kubectl -n {ns} wait pod -l app=rook-ceph-osd --field-selector spec.nodeName={node} --for=condition=Ready --timeout=10m"
-        ));
-        commands.push(ceph_command(cluster, "pg stat"));
+        commands.push(if_spared(&format!("osd ok-to-stop {}", ids.join(" ")), &pods.join(" ")));
+        commands.push(wait(&format!("app=rook-ceph-osd --field-selector spec.nodeName={node}")));
     }
     if more {
-        commands.push(format!("kubectl -n {ns} get pods -l app=rook-ceph-osd -o wide"));
+        commands.push(format!(
+            "# go on in the same way with the other nodes: kubectl -n {ns} get pods -l app=rook-ceph-osd -o wide"
+        ));
     }
     commands
 }

@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 use jiff::{SignedDuration, Timestamp};
 
 use super::{STARTING, daemon_place};
-use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Unknown, kinds};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Settled, Unknown, both, kinds};
+use crate::knowledge::Step;
 use crate::objects::kube::{Event, Pod, condition};
 use crate::objects::multus::{NetworkAttachment, wanted_networks};
 use crate::say;
@@ -15,16 +16,8 @@ use crate::say;
 const FRESH: SignedDuration = SignedDuration::from_mins(15);
 /// What Multus says when the API server refuses its token. Other plugins that ask the API server have other words.
 const UNAUTHORIZED: &[&str] = &["error waiting for pod: Unauthorized", "error getting pod: Unauthorized"];
-/// What Multus says while the file that its readiness indicator names is absent; the path follows.
-pub(crate) const WAITING: &str = "still waiting for readinessindicatorfile @ ";
 /// A plugin error is quoted up to here.
 const QUOTED: usize = 240;
-
-/// What whereabouts says; a range of host-local is each node's own.
-pub(crate) const WHEREABOUTS_FULL: &str = "Could not allocate IP in range";
-/// macvlan, ipvlan and vlan name the interface after it.
-pub(crate) const NO_MASTER: &str = "failed to lookup master ";
-pub(crate) const NO_PLUGIN: &str = "failed to find plugin ";
 
 /// Whom a plugin's error belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -39,7 +32,9 @@ pub(crate) enum Blame {
     KubeOvnSocket,
     /// A NetworkAttachmentDefinition does not exist: NET005.
     NadMissing,
-    /// host-local or whereabouts has no address left: NET009.
+    /// whereabouts, which has one pool for all nodes, has no address left: NET009.
+    PoolExhausted,
+    /// host-local has none left on one node: NET009.
     RangeExhausted,
     /// The node has no interface of the master's name: NET013.
     MasterMissing,
@@ -71,10 +66,16 @@ impl Failure<'_> {
     /// `3 pods (1 of Rook)`
     pub fn victims(&self, cluster: &Cluster) -> Text {
         let (pods, rooks) = (self.events.len(), self.of_rook(cluster));
-        match pods {
-            1 => say!("1 pod ({} of Rook)", rooks),
-            pods => say!("{} pods ({} of Rook)", pods, rooks),
-        }
+        if pods == 1 { say!("1 pod ({} of Rook)", rooks) } else { say!("{} pods ({} of Rook)", pods, rooks) }
+    }
+
+    /// The newest events.
+    pub fn quoted(&self, at_most: usize) -> impl Iterator<Item = Evidence> {
+        self.events.iter().take(at_most).map(|event| Evidence::event(event))
+    }
+
+    pub fn since(&self) -> Option<Timestamp> {
+        self.events.iter().filter_map(|event| event.first_seen()).min()
     }
 
     pub fn node_name(&self) -> Text {
@@ -94,10 +95,10 @@ impl Failure<'_> {
     pub fn finding(&self, cluster: &Cluster, object: ObjectRef, summary: Text, remedy: Remedy) -> Finding {
         let severity = if self.of_rook(cluster) > 0 { Severity::Critical } else { Severity::Warning };
         Finding::new(severity, object, summary, remedy)
-            .at(Some(&self.node).filter(|node| !node.is_empty()).map(Place::node))
+            .at([Place::node(&self.node)])
             .at(self.pods.iter().filter_map(|pod| daemon_place(pod)))
-            .since(self.events.iter().filter_map(|event| event.first_seen()).min())
-            .evidence(self.events.iter().take(2).map(|event| Evidence::event(event)))
+            .since(self.since())
+            .evidence(self.quoted(2))
     }
 
     /// The NAD that Multus was adding when it failed, of those that the pod asked for.
@@ -116,6 +117,23 @@ pub(crate) fn attachments<'s>(facts: &Facts<'s>) -> Result<&'s [NetworkAttachmen
     if facts.installed(kinds::NETWORK_ATTACHMENT)? { facts.network_attachments() } else { Ok(&[]) }
 }
 
+/// A finding for each failure that is blamed so, at the network that was being added, if that is known.
+pub(super) fn each_blamed(
+    facts: &Facts<'_>,
+    blame: Blame,
+    finding: impl Fn(&Cluster, &Failure<'_>, Option<&NetworkAttachment>) -> Finding,
+) -> Result<Answered, Gap> {
+    let cluster = facts.cluster()?;
+    let (failures, attachments) = both(failures(facts), attachments(facts).settled())?;
+    // They only tell which network it is.
+    let attachments = attachments.unwrap_or_default();
+    let findings = failures.blamed_on(blame).map(|failure| {
+        let network = failure.network(attachments);
+        finding(cluster, failure, network).at(network.map(|nad| Place::Network(nad.full_name())))
+    });
+    Ok(Answered::judged(findings.collect()).blind(failures.blind))
+}
+
 /// The word in quotation marks right after this text.
 pub(crate) fn quoted_after<'t>(text: &'t str, before: &str) -> Option<&'t str> {
     let rest = text.split_once(before)?.1.trim_start_matches('\\').strip_prefix('"')?;
@@ -129,8 +147,18 @@ pub(crate) struct Failures<'s> {
 }
 
 impl<'s> Failures<'s> {
-    pub fn blamed_on(self, blame: Blame) -> impl Iterator<Item = Failure<'s>> {
-        self.groups.into_iter().filter(move |failure| failure.blame == blame)
+    pub fn blamed_on(&self, blame: Blame) -> impl DoubleEndedIterator<Item = &Failure<'s>> {
+        self.groups.iter().filter(move |failure| failure.blame == blame)
+    }
+
+    /// The first of each node.
+    pub fn by_node(&self, blame: Blame) -> BTreeMap<&str, &Failure<'s>> {
+        self.blamed_on(blame).rev().map(|failure| (failure.node.as_str(), failure)).collect()
+    }
+
+    /// Those that kube-ovn-controller has given no address.
+    pub fn unaddressed(&self) -> Vec<&Failure<'s>> {
+        self.groups.iter().filter(|failure| failure.error.contains("no address allocated")).collect()
     }
 }
 
@@ -202,25 +230,18 @@ fn decode(event: &Event) -> (String, Blame) {
     let inner = innermost(&event.message);
     let error = inner.replace(&format!("{}/{}", about.namespace, about.name), "<pod>").replace(&about.name, "<pod>");
     let refused = UNAUTHORIZED.iter().any(|sign| inner.contains(sign));
-    let multus = ["multus.sock", "Daemon not reachable over socketfile", "failed to find plugin \"multus"];
-    let blame = if refused || (missing_nad(inner).is_some() && inner.contains("): Unauthorized")) {
-        Blame::MultusToken
-    } else if inner.contains(WAITING) {
-        Blame::DefaultNetwork
-    } else if multus.iter().any(|sign| inner.contains(sign)) {
-        Blame::Multus
-    } else if inner.contains("kube-ovn-daemon.sock") {
-        Blame::KubeOvnSocket
-    } else if missing_nad(inner).is_some() {
-        Blame::NadMissing
-    } else if inner.contains("no IP addresses available in range set") || inner.contains(WHEREABOUTS_FULL) {
-        Blame::RangeExhausted
-    } else if inner.contains(NO_MASTER) && inner.contains("not found") {
-        Blame::MasterMissing
-    } else if inner.contains(NO_PLUGIN) {
-        Blame::PluginMissing
-    } else {
-        Blame::Nobody
+    let blame = match Step::Sandbox.failure(inner).map_or("", |known| &known.name) {
+        _ if refused => Blame::MultusToken,
+        "nad-missing" if inner.contains("): Unauthorized") => Blame::MultusToken,
+        "nad-missing" => Blame::NadMissing,
+        "default-network-not-ready" => Blame::DefaultNetwork,
+        "multus-socket" | "multus-plugin" => Blame::Multus,
+        "kube-ovn-socket" => Blame::KubeOvnSocket,
+        "whereabouts-full" => Blame::PoolExhausted,
+        "host-local-full" => Blame::RangeExhausted,
+        "master-missing" => Blame::MasterMissing,
+        "plugin-missing" => Blame::PluginMissing,
+        _ => Blame::Nobody,
     };
     (error.chars().take(QUOTED).collect(), blame)
 }
@@ -317,7 +338,7 @@ mod tests {
             (
                 r#"failed to setup network for sandbox "3eb2": plugin type="multus" name="multus-cni-network" failed (add): [apps/web-0/60ea:storage]: error adding container to network "storage": plugin type="macvlan" failed (add): error at storage engine: Could not allocate IP in range: ip: 10.0.0.1 / - 10.0.0.6 / range: 10.0.0.0/29 / excludeRanges: []"#,
                 "error at storage engine: Could not allocate IP in range: ip: 10.0.0.1 / - 10.0.0.6 / range: 10.0.0.0/29 / excludeRanges: []",
-                Blame::RangeExhausted,
+                Blame::PoolExhausted,
             ),
             (
                 r#"failed to setup network for sandbox "3eb2": plugin type="bridge" name="cbr0" failed (add): failed to allocate for range 0: no IP addresses available in range set: 10.244.1.1-10.244.1.254"#,

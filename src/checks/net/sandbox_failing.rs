@@ -37,16 +37,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (failures, multus) = both(failures(facts), multus_pods(facts).settled())?;
     // They only tie a failure to its cause.
     let multus = multus.unwrap_or_default();
-    let guilty = |failure: &Failure<'_>| multus_on(&multus, failure);
     let left = failures.groups.iter().filter(|failure| !is_told_elsewhere(failure.blame));
-    let findings = left.filter_map(|failure| Some(finding(cluster, failure)?.also(guilty(failure))));
-    let findings = findings.collect();
-    Ok(Answered::judged(findings).blind(failures.blind))
+    let findings = left.filter_map(|failure| Some(finding(cluster, failure)?.also(multus_on(&multus, failure))));
+    Ok(Answered::judged(findings.collect()).blind(failures.blind))
 }
 
 /// These errors are the whole fault: what another check says of them leaves nothing to add.
 fn is_told_elsewhere(blame: Blame) -> bool {
-    matches!(blame, Blame::RangeExhausted | Blame::MasterMissing | Blame::PluginMissing)
+    matches!(blame, Blame::PoolExhausted | Blame::RangeExhausted | Blame::MasterMissing | Blame::PluginMissing)
 }
 
 /// The Multus pod of the node, if the error is that it does not serve or may not ask; a plugin's error is not
@@ -61,20 +59,13 @@ fn finding(cluster: &Cluster, failure: &Failure<'_>) -> Option<Finding> {
     let newest = *failure.events.first()?;
     let node = failure.node_name();
     let summary = say!("{} on {} cannot get a network: {}", failure.victims(cluster), node, failure.error);
-    let about = &newest.involved_object;
     let known = Step::Sandbox.failure(&failure.error);
     let advice = match known {
         Some(known) => say!("{}: {}", known.why(), known.cure()),
         None => say!("repair on {} what the plugin's error names", node),
     };
-    let remedy = Remedy::advice(advice).command(format!("kubectl -n {} describe pod {}", about.namespace, about.name));
     let network = missing_nad(&newest.message).map(|(ns, name)| Place::Network(format!("{ns}/{name}")));
     let network = network.or_else(|| without_address(&newest.message).map(ovn::network));
-    let finding = failure.finding(cluster, failure.object(), summary, remedy);
-    Some(
-        finding
-            .detail(known.map_or("other", |known| &known.name))
-            .lacks(known.and_then(|known| known.lacks.as_deref()))
-            .at(network),
-    )
+    let finding = failure.finding(cluster, failure.object(), summary, Remedy::advice(advice)).at(network);
+    Some(finding.detail(known.map_or("other", |known| &known.name)).lacks(known.and_then(|it| it.lacks.as_deref())))
 }

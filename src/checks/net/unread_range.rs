@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::StorageNetwork;
-use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::csi::rook_version;
 use crate::checks::opr::operator;
 use crate::facts::{Facts, Gap};
@@ -23,9 +23,8 @@ pub(super) fn unread(facts: &Facts<'_>, networks: &[&StorageNetwork<'_>]) -> Res
         return Ok(Vec::new());
     }
     let Some(operator) = operator(facts)? else { return Ok(Vec::new()) };
-    match rook_version(facts)? {
-        Some(version) if version < ASKS_A_CANARY => {}
-        _ => return Ok(Vec::new()),
+    if rook_version(facts)?.is_none_or(|version| version >= ASKS_A_CANARY) {
+        return Ok(Vec::new());
     }
     Ok(missed.into_iter().map(|(place, network)| finding(operator, network, place)).collect())
 }
@@ -37,15 +36,6 @@ enum Place {
     Plugins,
     /// With an IPAM that Rook does not know, or under another key.
     Elsewhere,
-}
-
-impl Place {
-    fn words(self) -> Text {
-        match self {
-            Self::Plugins => say!("in its list of `plugins`"),
-            Self::Elsewhere => say!("in another form"),
-        }
-    }
 }
 
 /// Reads a configuration as Rook did before: one plugin, with `subnet` or `ranges` of host-local, `addresses` of static
@@ -65,34 +55,21 @@ fn place(config: &str) -> Option<Place> {
 }
 
 fn finding(operator: &Deployment, network: &StorageNetwork<'_>, place: Place) -> Finding {
-    let object = network.object();
-    let (ns, name) = (&network.selection.ns, &network.selection.name);
     let version = operator.image_tag().unwrap_or_default();
     let summary = say!(
         "Rook {} finds no subnet in the {} network {}: it looks for a top-level `ipam` of host-local, static or whereabouts, and here the subnet stands {}; so it stops before the mgr and the OSDs",
         version,
         network.role,
-        network.selection.full_name(),
-        place.words()
+        network.name(),
+        if place == Place::Plugins { say!("in its list of `plugins`") } else { say!("in another form") }
     );
     let remedy = Remedy::proved(say!(
         "upgrade Rook to v1.12.4 or later, one minor release after the other, which asks a pod for the subnet (and takes `spec.network.addressRanges` where that fails); or write {} as one plain plugin with its `ipam` at the top level, without further plugins such as `sbr`: running pods keep their interface, and the operator goes on by itself",
-        network.selection.full_name()
-    ))
-    .command(format!("kubectl -n {ns} get net-attach-def {name} -o yaml > {name}.backup.yaml"));
-    let remedy = match network.attachment.and_then(|it| plain(&it.spec.config)) {
-        Some(config) => remedy.command(format!(
-            "kubectl -n {ns} patch net-attach-def {name} --type merge -p {}",
-            crate::shell::quoted(&serde_json::json!({"spec": {"config": config}}).to_string())
-        )),
-        None => remedy.command(format!("kubectl -n {ns} edit net-attach-def {name}")),
-    };
-    let config = network.attachment.map_or("", |it| it.spec.config.as_str());
-    let runs = ObjectRef::of::<Deployment>(&operator.metadata);
-    Finding::critical(object.clone(), summary, remedy)
-        .detail("subnet")
-        .at([network.place()])
-        .evidence([Evidence::field(&object, "spec.config", one_line(config)), Evidence::field(&runs, "image", version)])
+        network.name()
+    ));
+    let remedy = network.changed(remedy, network.attachment.and_then(|it| plain(&it.spec.config)).as_deref());
+    let runs = Evidence::field(&ObjectRef::of::<Deployment>(&operator.metadata), "image", version);
+    network.finding(Severity::Critical, summary, remedy).detail("subnet").evidence([network.quoted(), runs])
 }
 
 /// The first plugin of the list alone, which is the one that makes the interface and owns the addresses.
@@ -107,10 +84,6 @@ fn plain(config: &str) -> Option<String> {
         }
     }
     Some(first.to_string())
-}
-
-fn one_line(config: &str) -> String {
-    config.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 #[cfg(test)]

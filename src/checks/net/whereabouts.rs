@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::StorageNetwork;
 use crate::check::{Evidence, ObjectRef};
-use crate::facts::{Facts, Gap, kinds};
+use crate::facts::{Facts, Gap, Select, kinds};
 use crate::objects::multus::{Ipam, Span};
 use crate::objects::whereabouts::{Allocation, IpPool, Reservation};
 use crate::shell::quoted;
@@ -46,6 +46,10 @@ pub(crate) fn books<'n>(facts: &Facts<'n>, networks: &'n [StorageNetwork<'n>]) -
         }
     }
     Ok(books)
+}
+
+pub(super) fn reservations<'s>(facts: &Facts<'s>) -> Result<&'s [Reservation], Gap> {
+    if facts.installed(kinds::IP_RESERVATION)? { facts.list(None, Select::all()) } else { Ok(&[]) }
 }
 
 /// `192.168.140.0-24`, with the name of the network before it if the IPAM has one.
@@ -88,12 +92,8 @@ impl<'n> Book<'n> {
 }
 
 /// How an address that nobody uses is given back, by hand, and what shows who it was given to. The tests in the patch
-/// keep it from touching an allocation that changed.
-pub(crate) fn release(
-    book: &Book<'_>,
-    given: &Given<'_>,
-    reservations: &[Reservation],
-) -> (Vec<String>, Vec<Evidence>) {
+/// keep it from touching an allocation that changed, and its reservation then stays, too.
+pub(crate) fn release(book: &Book<'_>, given: &Given<'_>, reservations: &[Reservation]) -> (String, Vec<Evidence>) {
     let (ns, pool) = (&book.pool.metadata.namespace, &book.pool.metadata.name);
     let Given { address, key, allocation, ns: of, pod } = given;
     let path = format!("/spec/allocations/{key}");
@@ -102,22 +102,19 @@ pub(crate) fn release(
         {"op": "test", "path": format!("{path}/podref"), "value": allocation.podref},
         {"op": "remove", "path": path},
     ]);
-    let mut commands = vec![format!(
-        "kubectl -n {ns} patch ippools.whereabouts.cni.cncf.io {pool} --type json -p {}",
-        quoted(&patch.to_string())
-    )];
+    let patch = quoted(&patch.to_string());
+    let mut command = format!("kubectl -n {ns} patch ippools.whereabouts.cni.cncf.io {pool} --type json -p {patch}");
     let mut evidence =
         vec![Evidence::field(&book.object(), format!("spec.allocations[{key}]"), format!("{address} {of}/{pod}"))];
     if let Some(reservation) = reservation_of(*address, &allocation.podref, reservations) {
         let (ns, name) = (&reservation.metadata.namespace, &reservation.metadata.name);
         let kind = "overlappingrangeipreservations.whereabouts.cni.cncf.io";
-        commands.push(format!("kubectl -n {ns} get {kind} {name} -o jsonpath='{{.spec.podref}}'"));
-        commands.push(format!("kubectl -n {ns} delete {kind} {name}"));
+        command = format!("{command} && kubectl -n {ns} delete {kind} {name}");
         let object = ObjectRef::of::<Reservation>(&reservation.metadata);
         let made = reservation.metadata.creation_timestamp;
         evidence.push(Evidence::field(&object, "spec.podref", &reservation.spec.podref).at(made));
     }
-    (commands, evidence)
+    (command, evidence)
 }
 
 /// What keeps the address of this pod from being given out of another range.

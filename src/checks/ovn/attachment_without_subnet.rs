@@ -64,43 +64,35 @@ fn provider(attachment: &NetworkAttachment) -> Option<String> {
 fn finding(attachment: &NetworkAttachment, provider: &str, free: &[&Subnet]) -> Finding {
     let object = ObjectRef::of::<NetworkAttachment>(&attachment.metadata);
     let config = Evidence::field(&object, "spec.config", format!("provider {provider}"));
-    let (summary, remedy, other) = match free {
-        [subnet] => {
-            let name = &subnet.metadata.name;
-            let patch = format!(r#"{{"spec":{{"provider":"{provider}"}}}}"#);
-            let remedy = Remedy::proved(say!(
-                "Set spec.provider of the Subnet {} to {}, then delete the pods of this network: new ones get an address of it",
-                name,
-                provider
-            ));
-            let has =
-                Evidence::field(&ObjectRef::of::<Subnet>(&subnet.metadata), "spec.provider", &subnet.spec.provider);
-            (
-                say!(
-                    "{} names the provider {}, and no Subnet has it: {} says {}. Pods get an address of another Subnet, or none",
-                    object,
-                    provider,
-                    name,
-                    subnet.spec.provider
-                ),
-                remedy.command(format!("kubectl patch subnets.kubeovn.io {name} --type merge -p '{patch}'")),
-                Some(has),
-            )
-        }
-        _ => (
-            say!(
-                "{} names the provider {}, and no Subnet has it: pods get an address of another Subnet, or none",
-                object,
-                provider
-            ),
-            Remedy::proved(say!("Make a Subnet for this network, with {} as its spec.provider", provider))
-                .later(
-                    "with the range of this network",
-                    &super::new_subnet(&attachment.metadata.name, serde_json::json!({"provider": provider})),
-                )
-                .command("kubectl get subnets.kubeovn.io -o wide"),
-            None,
-        ),
+    let [subnet] = free else {
+        let summary = say!(
+            "{} names the provider {}, and no Subnet has it: pods get an address of another Subnet, or none",
+            object,
+            provider
+        );
+        let make = super::new_subnet(&attachment.metadata.name, serde_json::json!({"provider": provider}));
+        let remedy = Remedy::proved(say!("Make a Subnet for this network, with {} as its spec.provider", provider));
+        let finding = Finding::warning(object, summary, remedy.later("with the range of this network", &make));
+        return finding.evidence([config]).evidence(free.iter().take(4).map(|subnet| provider_of(subnet)));
     };
-    Finding::warning(object.clone(), summary, remedy).evidence([config]).evidence(other)
+    let name = &subnet.metadata.name;
+    let summary = say!(
+        "{} names the provider {}, and no Subnet has it: {} says {}. Pods get an address of another Subnet, or none",
+        object,
+        provider,
+        name,
+        subnet.spec.provider
+    );
+    let patch = crate::shell::quoted(&serde_json::json!({"spec": {"provider": provider}}).to_string());
+    let remedy = Remedy::proved(say!(
+        "Set spec.provider of the Subnet {} to {}, then delete the pods of this network: new ones get an address of it",
+        name,
+        provider
+    ))
+    .command(format!("kubectl patch subnets.kubeovn.io {name} --type merge -p {patch}"));
+    Finding::warning(object, summary, remedy).evidence([config, provider_of(subnet)])
+}
+
+fn provider_of(subnet: &Subnet) -> Evidence {
+    Evidence::field(&ObjectRef::of::<Subnet>(&subnet.metadata), "spec.provider", &subnet.spec.provider)
 }

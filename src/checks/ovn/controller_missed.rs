@@ -30,8 +30,7 @@ pub(super) fn unserved(facts: &Facts<'_>, ns: &str) -> Result<Answered, Gap> {
 }
 
 fn cause(facts: &Facts<'_>, ns: &str, failures: &Failures<'_>) -> Result<Option<Finding>, Gap> {
-    let hung: Vec<&Failure<'_>> =
-        failures.groups.iter().filter(|group| group.error.contains("no address allocated")).collect();
+    let hung = failures.unaddressed();
     if hung.is_empty() {
         return Ok(None);
     }
@@ -86,7 +85,7 @@ fn refused(facts: &Facts<'_>, leader: &Pod, log: &Log, hung: &[&Failure<'_>]) ->
         .since(first)
         .evidence([Evidence::log(ns, name, CONTROLLER, newest)])
         .evidence(since.filter(|_| all.len() > 1))
-        .evidence(hung.iter().filter_map(|failure| failure.events.first()).take(2).map(|event| Evidence::event(event)));
+        .evidence(hung.iter().flat_map(|failure| failure.quoted(1)).take(2));
     Some(finding)
 }
 
@@ -122,11 +121,9 @@ fn missed(leader: &Pod, log: &Log, before: Option<&Log>, hung: &[&Failure<'_>]) 
         "delete these pods, so that they are recreated while the controller leads: it then gives them an address at once. If new pods stay without one, too, restart kube-ovn-controller"
     ));
     let remedy = pods.iter().take(8).map(|pod| delete_command(pod)).fold(remedy, Remedy::command);
-    let born = pods.iter().take(4).map(|pod| {
-        let object = ObjectRef::pod(pod);
-        let at = made(pod);
-        Evidence::field(&object, "metadata.creationTimestamp", at.map(|at| at.to_string()).unwrap_or_default())
-    });
+    let born = pods.iter().take(4);
+    let born =
+        born.filter_map(|pod| Some(Evidence::field(&ObjectRef::pod(pod), "metadata.creationTimestamp", made(pod)?)));
     let finding = Finding::critical(ObjectRef::new(kinds::DEPLOYMENT, ns, CONTROLLER), summary, remedy)
         .detail("missed")
         .at(pods.iter().map(|pod| Place::node(&pod.spec.node_name)))
@@ -134,7 +131,7 @@ fn missed(leader: &Pod, log: &Log, before: Option<&Log>, hung: &[&Failure<'_>]) 
         .evidence(lost.map(|line| Evidence::log(ns, name, CONTROLLER, line)))
         .evidence(acquired)
         .evidence(born)
-        .evidence(hung.iter().filter_map(|failure| failure.events.first()).take(1).map(|event| Evidence::event(event)));
+        .evidence(hung.iter().flat_map(|failure| failure.quoted(1)).take(1));
     Some(finding)
 }
 

@@ -1,12 +1,11 @@
-use std::collections::BTreeMap;
-
-use super::{namespace, pods};
+use super::{LOG_ERRORS, namespace, pods};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::net::sandbox::{Blame, Failure, failures, is_settled};
-use crate::checks::net::{
-    down, fail_everywhere, fails_anew, is_out_of_memory, last_words, status_evidence, trouble, undone,
+use crate::check::{Answered, Finding, Remedy, Severity, Text};
+use crate::checks::net::agent::{
+    self, by_its_owner, down, fail_everywhere, fails_anew, how, killed, undone, unreached,
 };
+use crate::checks::net::sandbox::{Blame, Failure, failures};
+use crate::checks::net::{delete, last_words};
 use crate::checks::node::memory_limit_too_small::more_memory;
 use crate::checks::rollout::rollout;
 use crate::facts::tables::PodRow;
@@ -44,31 +43,26 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = namespace(facts)?;
     let pods = pods(facts, ns, "kube-ovn-cni-")?;
     let (down, failures) = both(down(facts, pods), failures(facts))?;
-    let mut blind = down.blind;
-    blind.extend(failures.blind.iter().cloned());
-    let mut refused: BTreeMap<String, Failure<'_>> = BTreeMap::new();
-    for failure in failures.blamed_on(Blame::KubeOvnSocket) {
-        refused.entry(failure.node.clone()).or_insert(failure);
-    }
+    let mut refused = failures.by_node(Blame::KubeOvnSocket);
     let everywhere = fail_everywhere(&down.seen, pods);
-    let told = facts.each(down.seen, |facts, (_, pod)| last_words(facts, pod, "cni-server", OVS_FAULTS))?;
+    let told = facts.each(down.seen, |facts, (_, pod)| {
+        both(last_words(facts, pod, "cni-server", OVS_FAULTS), last_words(facts, pod, "cni-server", LOG_ERRORS))
+    })?;
     let mut findings = Vec::new();
-    for ((_, pod), words) in told.seen {
-        let refused = refused.remove(&pod.spec.node_name);
-        let is_told = words.is_some() || fails_anew(pod);
-        let finding = not_ready(pod, words, refused.as_ref());
+    for ((_, pod), (of_ovs, error)) in told.seen {
+        let refused = refused.remove(pod.spec.node_name.as_str());
+        let is_told = of_ovs.is_some() || fails_anew(pod);
+        let finding = not_ready(pod, of_ovs.is_some()).evidence(of_ovs.or(error));
+        let finding = finding.evidence(refused.iter().flat_map(|failure| failure.quoted(1)));
         findings.push(match everywhere {
             true => undone(finding, pod),
             false if is_told => finding,
             false => beside_others(facts, pod, pods, finding)?,
         });
     }
-    let up = refused.iter().filter_map(|(node, failure)| Some((pods.iter().find(|pod| pod.node == *node)?, failure)));
-    let opened = facts.each(up, |facts, (row, _)| facts.pod(ns, &row.name))?;
-    blind.extend(opened.blind);
-    let unserved = opened.seen.iter().filter(|(_, pod)| is_settled(pod, facts.now()));
-    findings.extend(unserved.map(|((row, failure), _)| unreached(ns, row, failure)));
-    Ok(Answered::judged(findings).blind(blind))
+    let (unserved, unread) = unreached(facts, pods.iter(), &refused, not_reached)?;
+    findings.extend(unserved);
+    Ok(Answered::judged(findings).blind(down.blind).blind(failures.blind).blind(unread))
 }
 
 /// What this pod has and those that work do not, if its log says nothing.
@@ -85,51 +79,25 @@ fn beside_others(facts: &Facts<'_>, pod: &Pod, pods: &[PodRow], finding: Finding
     })
 }
 
-fn not_ready(pod: &Pod, words: Option<Evidence>, refused: Option<&Failure<'_>>) -> Finding {
-    let (ns, name, node) = (&pod.metadata.namespace, &pod.metadata.name, &pod.spec.node_name);
-    let (how, status) = trouble(pod);
-    let log = format!("kubectl -n {ns} logs {name} -c cni-server --tail=50");
-    let delete = format!("kubectl -n {ns} delete pod {name}");
-    let killed = status.filter(|status| status.terminated().is_some_and(is_out_of_memory));
-    let remedy = if let Some(status) = killed {
-        more_memory(pod, &status.name)
-    } else if fails_anew(pod) {
-        Remedy::guided(say!("correct the image or the configuration of its DaemonSet: it keeps kube-ovn-cni on {} from starting, and a new pod would fail the same way", node))
-            .command(format!("kubectl -n {ns} describe pod {name}"))
-    } else if words.is_some() {
-        Remedy::guided(say!("repair ovs-ovn on {} first: this pod's log names OVS or the gateway. Delete this pod only if it does not recover after that", node))
-            .command(format!("kubectl -n {ns} get pods -l app=ovs -o wide --field-selector spec.nodeName={node}"))
-            .command(log)
-            .command(delete)
-    } else {
-        Remedy::open(say!("read its log, then delete the kube-ovn-cni pod of {}", node))
-            .command(log)
-            .command(delete)
-            .auto()
+fn not_ready(pod: &Pod, names_ovs: bool) -> Finding {
+    let node = &pod.spec.node_name;
+    let remedy = match killed(pod) {
+        Some(status) => more_memory(pod, &status.name),
+        None if fails_anew(pod) => by_its_owner(pod),
+        None if names_ovs => Remedy::guided(say!("repair ovs-ovn on {} first: this pod's log names OVS or the gateway. Delete this pod only if it does not recover after that", node))
+            .command(delete(pod)),
+        None => Remedy::open(say!("delete the kube-ovn-cni pod of {}", node)).command(delete(pod)).auto(),
     };
-    let summary = say!("kube-ovn-cni on {} {}: no pod of that node gets a network", node, how);
-    Finding::critical(ObjectRef::pod(pod), summary, remedy)
-        .at([Place::node(node)])
-        .since(pod.unready_since())
-        .evidence(status.map(|status| status_evidence(pod, status)))
-        .evidence(words)
-        .evidence(refused.and_then(|failure| failure.events.first()).map(|event| Evidence::event(event)))
+    let summary = say!("kube-ovn-cni on {} {}: no pod of that node gets a network", node, how(pod));
+    agent::finding(Severity::Critical, pod, summary, remedy)
 }
 
-/// The pod starts or looks well, and plugins do not reach it all the same.
-fn unreached(ns: &str, pod: &PodRow, failure: &Failure<'_>) -> Finding {
-    let node = &failure.node;
-    let ovs = format!("kubectl -n {ns} get pods -l app=ovs -o wide --field-selector spec.nodeName={node}");
-    let remedy = Remedy::guided(say!(
-        "delete the kube-ovn-cni pod of {}; if the socket stays away, delete that node's ovs-ovn pod, and no other",
-        node
-    ))
-    .command(format!("kubectl -n {ns} delete pod {}", pod.name))
-    .command(ovs)
-    .auto();
-    let summary = say!("pods on {} do not reach kube-ovn-cni: {}", node, failure.error);
-    Finding::critical(ObjectRef::pod_row(pod, ns, format!("kube-ovn-cni@{node}")), summary, remedy)
-        .at([Place::node(node)])
-        .evidence([Evidence::pod_row(pod, ns)])
-        .evidence(failure.events.first().map(|event| Evidence::event(event)))
+fn not_reached(Failure { node, error, .. }: &Failure<'_>) -> (Text, Text) {
+    (
+        say!("pods on {} do not reach kube-ovn-cni: {}", node, error),
+        say!(
+            "delete the kube-ovn-cni pod of {}; if the socket stays away, delete that node's ovs-ovn pod, and no other",
+            node
+        ),
+    )
 }

@@ -1,15 +1,16 @@
 use jiff::SignedDuration;
 
 use super::controller_missed::unserved;
-use super::{LOG_ERRORS, namespace, pods};
+use super::{LOG_ERRORS, namespace, pods, scale_up};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::net::agent::{self, by_its_owner, each_down, fails_anew, how, killed};
+use crate::checks::net::delete;
 use crate::checks::net::sandbox::failures;
-use crate::checks::net::{down, fails_anew, is_out_of_memory, last_words, status_evidence, trouble};
 use crate::checks::node::memory_limit_too_small::set_memory;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, kinds};
-use crate::objects::kube::{Deployment, Event, Lease, Pod};
+use crate::objects::kube::{Deployment, Lease, Pod};
 use crate::say;
 
 check! {
@@ -28,7 +29,7 @@ check! {
     /// `kubectl -n kube-system get lease kube-ovn-controller -o yaml`.
     ///
     /// # Fix
-    /// Read the log; if ovn-central has its leaders, delete the pod. Where all are Ready and none leads, the one that
+    /// If ovn-central has its leaders, delete the pod. Where all are Ready and none leads, the one that
     /// holds the Lease hangs: delete that. `kubectl rookdoctor fix OVN004` does either, one pod at a time. Where the
     /// memory limit or the image is at fault, change the Deployment.
     ///
@@ -51,17 +52,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if rows.is_empty() {
         return absent(facts, ns);
     }
-    let down = down(facts, rows)?;
     let served = rows.iter().any(|row| row.is_well());
-    let told = facts.each(down.seen, |facts, (_, pod)| last_words(facts, pod, "kube-ovn-controller", LOG_ERRORS))?;
-    let mut findings: Vec<_> = told.seen.into_iter().map(|((_, pod), words)| finding(pod, served, words)).collect();
+    let (mut findings, blind) = each_down(facts, rows, (CONTROLLER, LOG_ERRORS), |pod| finding(pod, served))?;
     if findings.is_empty() && served {
         findings.extend(leaderless(facts, ns, rows)?);
     }
     if findings.is_empty() && served {
-        return Ok(unserved(facts, ns)?.blind(down.blind));
+        return Ok(unserved(facts, ns)?.blind(blind));
     }
-    Ok(Answered::judged(with_victims(facts, findings)?).blind(down.blind))
+    Ok(Answered::judged(with_victims(facts, findings)?).blind(blind))
 }
 
 /// The pods that got no address since; where they cannot be seen, the controller's fault stands without them.
@@ -70,55 +69,46 @@ fn with_victims(facts: &Facts<'_>, findings: Vec<Finding>) -> Result<Vec<Finding
         return Ok(findings);
     }
     let Ok(failures) = failures(facts).settled()? else { return Ok(findings) };
-    let without = failures.groups.iter().filter(|group| group.error.contains("no address allocated"));
-    let events: Vec<&Event> = without.flat_map(|group| group.events.iter().copied()).collect();
-    let shown = || events.iter().take(3).map(|event| Evidence::event(event));
+    let shown = || failures.unaddressed().into_iter().flat_map(|failure| failure.quoted(3)).take(3);
     Ok(findings.into_iter().map(|finding| finding.evidence(shown())).collect())
 }
 
 fn absent(facts: &Facts<'_>, ns: &str) -> Result<Answered, Gap> {
-    if facts.object::<Deployment>(ns, CONTROLLER)?.is_none() {
+    let Some(deployment) = facts.object::<Deployment>(ns, CONTROLLER)? else {
         return Ok(Answered::NotApplicable("kube-ovn-controller does not run in this cluster"));
-    }
+    };
     let object = ObjectRef::new(kinds::DEPLOYMENT, ns, CONTROLLER);
-    let remedy = Remedy::proved(say!("find out who scaled it down, and give it its replicas back"))
-        .command(format!("kubectl -n {ns} describe deployment kube-ovn-controller"));
-    let evidence = Evidence::field(&object, "pods with app=kube-ovn-controller", "none");
+    let replicas = deployment.spec.replicas.unwrap_or(1);
+    let remedy = match replicas {
+        0 => Remedy::proved(say!("find out who scaled it down, and give it its replicas back"))
+            .later("unless somebody works on the databases of OVN", &scale_up(ns, CONTROLLER)),
+        _ => Remedy::advice(say!("repair what keeps its Deployment from making pods: it is not scaled down")),
+    };
+    let evidence = Evidence::field(&object, "spec.replicas", format!("{replicas}, and no pod with app={CONTROLLER}"));
     let summary = say!("kube-ovn-controller has no pod: new pods get no address");
     let findings = vec![Finding::critical(object, summary, remedy).evidence([evidence])];
     Ok(Answered::judged(with_victims(facts, findings)?))
 }
 
-fn finding(pod: &Pod, served: bool, words: Option<Evidence>) -> Finding {
-    let (ns, name, node) = (&pod.metadata.namespace, &pod.metadata.name, &pod.spec.node_name);
-    let (how, status) = trouble(pod);
+fn finding(pod: &Pod, served: bool) -> Finding {
+    let (ns, name, how) = (&pod.metadata.namespace, &pod.metadata.name, how(pod));
     let (severity, summary) = if served {
         (Severity::Warning, say!("a replica of kube-ovn-controller ({}) {}; another serves", name, how))
     } else {
         (Severity::Critical, say!("kube-ovn-controller ({}) {}: new pods get no address", name, how))
     };
-    let log = format!("kubectl -n {ns} logs {name} --tail=50");
-    let remedy = if status.is_some_and(|status| status.terminated().is_some_and(is_out_of_memory)) {
+    let remedy = if killed(pod).is_some() {
         Remedy::proved(say!(
             "give kube-ovn-controller more memory; its pods are then replaced, which interrupts no pod that runs"
         ))
         .command(set_memory(pod, "deployment", CONTROLLER, CONTROLLER))
         .command(format!("kubectl -n {ns} rollout status deployment {CONTROLLER} --timeout=10m"))
     } else if fails_anew(pod) {
-        Remedy::guided(say!("correct the image or the configuration of the Deployment: it keeps this pod from starting, and a new one would fail the same way"))
-            .command(format!("kubectl -n {ns} describe pod {name}"))
+        by_its_owner(pod)
     } else {
-        Remedy::open(say!("read its log; if ovn-central has its leaders, delete the pod"))
-            .command(log)
-            .command(format!("kubectl -n {ns} delete pod {name}"))
-            .auto()
+        Remedy::open(say!("delete the pod, if ovn-central has its leaders (OVN001)")).command(delete(pod)).auto()
     };
-    let place = Some(node).filter(|node| !node.is_empty()).map(Place::node);
-    Finding::new(severity, ObjectRef::pod(pod), summary, remedy)
-        .at(place)
-        .since(pod.unready_since())
-        .evidence(status.map(|status| status_evidence(pod, status)))
-        .evidence(words)
+    agent::finding(severity, pod, summary, remedy)
 }
 
 /// All replicas are Ready and none leads. The Lease is held against the nodes', which are renewed all the
@@ -138,16 +128,15 @@ fn leaderless(facts: &Facts<'_>, ns: &str, rows: &[PodRow]) -> Result<Option<Fin
     let remedy = Remedy::proved(say!(
         "delete the pod that holds the Lease and does not renew it; if nobody leads then either, restart kube-ovn-controller. Running pods keep their addresses"
     ));
+    let restart = format!("kubectl -n {ns} rollout restart deployment {CONTROLLER}");
     let remedy = match holder {
-        Some(row) => remedy.command(format!("kubectl -n {ns} delete pod {}", row.name)).auto(),
-        None => remedy,
+        Some(row) => remedy
+            .command(format!("kubectl -n {ns} delete pod {}", row.name))
+            .later("if nobody leads then", &restart)
+            .auto(),
+        None => remedy.command(restart),
     };
-    let remedy = remedy.command(format!("kubectl -n {ns} rollout restart deployment {CONTROLLER}"));
     let summary = say!("kube-ovn-controller is Ready but has no leader: new pods get no address");
-    let held = format!("{renewed}, held by {}", lease.spec.holder_identity);
-    Ok(Some(Finding::critical(object.clone(), summary, remedy).since(Some(renewed)).evidence([Evidence::field(
-        &object,
-        "spec.renewTime",
-        held,
-    )])))
+    let held = Evidence::field(&object, "spec.renewTime", format!("{renewed}, held by {}", lease.spec.holder_identity));
+    Ok(Some(Finding::critical(object, summary, remedy).since(Some(renewed)).evidence([held])))
 }

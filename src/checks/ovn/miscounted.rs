@@ -19,8 +19,7 @@ pub(super) fn miscounted(
     log: &Log,
     hung: &[&Failure<'_>],
 ) -> Result<Option<Finding>, Gap> {
-    let refusals = log.lines.iter().rev().filter(|line| line.text.contains(NONE_LEFT));
-    let refusals: Vec<_> = refusals.collect();
+    let refusals: Vec<_> = log.lines.iter().rev().filter(|line| line.text.contains(NONE_LEFT)).collect();
     if refusals.is_empty() {
         return Ok(None);
     }

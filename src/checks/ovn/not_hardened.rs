@@ -70,8 +70,10 @@ fn lacks(pod: &PodSpec) -> Vec<(Text, &'static str)> {
 
 fn finding(object: &ObjectRef, lacks: &[(Text, &'static str)]) -> Finding {
     let what = listed(lacks.iter().map(|(what, _)| what));
-    let remedy = Remedy::advice(say!("copy what the release's manifest has for {}; before maintenance drain the node first, as DaemonSet pods are not drained", object.name))
-        .command(format!("kubectl -n {} get {} {} -o yaml", object.namespace, object.kind.to_lowercase(), object.name));
+    let remedy = Remedy::advice(say!(
+        "copy what the release's manifest has for {}; before maintenance drain the node first, as DaemonSet pods are not drained",
+        object.name
+    ));
     Finding::info(object.clone(), say!("{} lacks {}", object.name, what), remedy)
         .evidence(lacks.iter().map(|(_, field)| Evidence::field(object, *field, "absent or too short")))
 }

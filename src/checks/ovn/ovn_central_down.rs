@@ -1,4 +1,4 @@
-use super::{central, central_object, namespace};
+use super::{central, central_object, namespace, scale_up};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::net::is_starting;
@@ -81,33 +81,26 @@ fn finding(ns: &str, faults: &[(Text, Text)], pods: &[Pod]) -> Finding {
     let remedy = match pods.first() {
         Some(pod) => {
             let (when, name) = match down.first() {
-                Some(pod) => ("if its log names no fault, and the next only when it is Ready", pod.metadata.name.as_str()),
+                Some(pod) => (
+                    "if no other finding names its fault, and the next only when it is Ready",
+                    pod.metadata.name.as_str(),
+                ),
                 None => ("for a pod whose labels stay different from its role in cluster/status", "<pod>"),
             };
+            let status = "ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound";
             remedy
+                .command(format!("kubectl -n {ns} exec {} -- {status}", pod.metadata.name))
                 .later(when, &format!("kubectl -n {ns} delete pod {name}"))
-                .later("only if no quorum forms again, with /etc/origin/ovn of every member saved", "kubectl ko nb restore")
-                .command(format!(
-                    "kubectl -n {ns} exec {} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound",
-                    pod.metadata.name
-                ))
+                .later(
+                    "only if no quorum forms again, with /etc/origin/ovn of every member saved",
+                    "kubectl ko nb restore",
+                )
         }
-        None => remedy
-            .later(
-                "if it was scaled down",
-                &format!(
-                    "kubectl -n {ns} scale deployment ovn-central --replicas=$(kubectl get nodes -l kube-ovn/role=master -o name | grep -c .)"
-                ),
-            )
-            .command(format!("kubectl -n {ns} describe deployment ovn-central")),
+        None => remedy.later("if it was scaled down", &scale_up(ns, "ovn-central")),
     };
-    let places = down.iter().map(|pod| &pod.spec.node_name).filter(|node| !node.is_empty()).map(Place::node);
+    let unready = down.iter().map(|pod| Evidence::field(&ObjectRef::pod(pod), "status.conditions[Ready]", "not True"));
     Finding::critical(object.clone(), say!("ovn-central has {}", what), remedy)
-        .at(places)
+        .at(down.iter().map(|pod| Place::node(&pod.spec.node_name)))
         .evidence(faults.iter().map(|(_, shown)| Evidence::field(&object, "leader", shown.english())))
-        .evidence(
-            down.iter()
-                .take(3)
-                .map(|pod| Evidence::field(&ObjectRef::pod(pod), "status.conditions[Ready]", "not True")),
-        )
+        .evidence(unready.take(3))
 }

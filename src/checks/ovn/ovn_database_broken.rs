@@ -5,11 +5,13 @@ use jiff::{SignedDuration, Timestamp};
 use super::ovn_central_down::faults;
 use super::{LogOf, central, central_object, leader_log, namespace, network, proof};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::net::{daemon_place, is_starting};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::known::cure_of;
+use crate::checks::net::{daemon_place, delete, is_starting};
 use crate::checks::opr::older;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Unknown, both};
-use crate::lang::{Words, listed};
+use crate::knowledge::{Failure, Step};
+use crate::lang::listed;
 use crate::objects::kube::{Event, Pod};
 use crate::say;
 
@@ -45,31 +47,21 @@ check! {
 /// The garbage collection of ports, which says what is lost, runs every six minutes.
 const FRESH: SignedDuration = SignedDuration::from_mins(15);
 
-/// What ovn-central says of its databases, and what that means.
-const SIGNS: &[(&str, Words)] = &[
-    ("No space left on device", || say!("has no space on its disk")),
-    ("not in env NODE_IPS", || say!("runs on a node that NODE_IPS does not list")),
-    (INCONSISTENT, || say!("holds inconsistent data")),
-    ("failed to fix database file", || say!("found its file corrupt and could not repair it")),
-    ("attempts to truncate log from", || say!("found its file corrupt")),
-    ("detected database corruption for file", || say!("found its file corrupt")),
-    // `start-db.sh` of 1.14, and of 1.15 and later.
-    ("is corrupted, mv it away", || say!("found its file corrupt")),
-    ("is corrupted, archive it", || say!("found its file corrupt")),
-    ("failed to get server ID from db file", || say!("found its file corrupt")),
-    ("stuck in joining state", || say!("is stuck while it joins the others")),
-];
-const INCONSISTENT: &str = "inconsistent data";
-
-fn meaning(text: &str) -> Option<Text> {
-    SIGNS.iter().find(|(sign, _)| text.contains(sign)).map(|(_, means)| means())
+/// What shows that a database is broken, and on which node, if that is known.
+struct Broken<'s> {
+    known: &'static Failure,
+    shown: Evidence,
+    node: &'s str,
 }
 
-/// What shows that a database is broken, and where.
-struct Broken<'s> {
-    means: Text,
-    shown: Evidence,
-    node: Option<&'s str>,
+impl<'s> Broken<'s> {
+    fn of(shown: Evidence, node: &'s str) -> Option<Self> {
+        Some(Self { known: Step::OvnDatabase.failure(&shown.excerpt)?, shown, node })
+    }
+}
+
+fn is_sign(words: &str) -> bool {
+    Step::OvnDatabase.failure(words).is_some()
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -81,15 +73,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let lost = leader.map(|(_, log)| lost_ports(facts, log)).transpose();
     let (broken, lost) = both(broken(facts, &central_object(ns, pods).namespace, &suspects), lost)?;
     let (mut broken, mut blind) = broken;
-    let refused = leader.and_then(|(pod, log)| Some((pod, *recent(facts, log, INCONSISTENT).last()?)));
-    broken.extend(refused.map(|(pod, line)| Broken {
-        means: say!("holds inconsistent data"),
-        shown: Evidence::log(ns, pod, "kube-ovn-controller", line),
-        node: None,
-    }));
+    let refused = leader.and_then(|(pod, log)| Some((pod, *recent(facts, log, "inconsistent data").last()?)));
+    broken.extend(refused.and_then(|(pod, line)| Broken::of(Evidence::log(ns, pod, "kube-ovn-controller", line), "")));
     let total = leaderless && !starting || refused.is_some();
-    let mut findings: Vec<Finding> =
-        (!broken.is_empty()).then(|| database(&central_object(ns, pods), &broken, total)).into_iter().collect();
+    let mut findings: Vec<Finding> = database(central_object(ns, pods), &broken, total).into_iter().collect();
     if let (Some((pod, _)), Some((lost, unread))) = (leader, lost) {
         findings.extend(ports(facts, ns, pod, lost)?);
         blind.extend(unread);
@@ -108,19 +95,16 @@ fn broken<'s>(facts: &Facts<'s>, ns: &str, suspects: &[&'s Pod]) -> Result<(Vec<
         let restarted = pod.statuses().any(|status| status.name == "ovn-central" && status.restart_count > 0);
         let logs = if restarted { vec![now, before] } else { vec![now] };
         let since = said_since(pod, facts.now());
-        proof(facts, ns, &logs, |line| meaning(&line.text).is_some() && line.at.is_none_or(|at| at >= since))
+        proof(facts, ns, &logs, |line| is_sign(&line.text) && line.at.is_none_or(|at| at >= since))
     });
     let (logs, events) = both(logs, facts.list::<Event>(Some(ns), Select::field("reason=Unhealthy")))?;
     let of_logs = logs.seen.iter().filter_map(|(pod, shown)| Some((*pod, shown.clone()?)));
     let probed = suspects.iter().filter_map(|pod| {
-        let is_it = |event: &&Event| event.is_about("Pod", ns, &pod.metadata.name) && meaning(&event.message).is_some();
+        let is_it = |event: &&Event| event.is_about("Pod", ns, &pod.metadata.name) && is_sign(&event.message);
         let event = events.iter().find(|event| is_it(event) && !older(facts, event.last_seen(), FRESH))?;
         Some((*pod, Evidence::event(event)))
     });
-    let broken = of_logs.chain(probed).filter_map(|(pod, shown)| {
-        let node = Some(pod.spec.node_name.as_str()).filter(|node| !node.is_empty());
-        Some(Broken { means: meaning(&shown.excerpt)?, shown, node })
-    });
+    let broken = of_logs.chain(probed).filter_map(|(pod, shown)| Broken::of(shown, &pod.spec.node_name));
     Ok((broken.collect(), logs.blind))
 }
 
@@ -135,23 +119,31 @@ fn recent<'l>(facts: &Facts<'_>, log: &'l Log, text: &str) -> Vec<&'l LogLine> {
     log.lines.iter().filter(|line| line.text.contains(text)).filter(lately).collect()
 }
 
-fn database(object: &ObjectRef, broken: &[Broken<'_>], total: bool) -> Finding {
-    let (ns, owner) = (&object.namespace, format!("{}/{}", object.kind.to_lowercase(), object.name));
-    let means: BTreeMap<String, &Text> = broken.iter().map(|it| (it.means.english(), &it.means)).collect();
+fn database(object: ObjectRef, broken: &[Broken<'_>], total: bool) -> Option<Finding> {
+    // Knowledge has first what is behind the others: a full disk, before a file that it has damaged.
+    let first =
+        Step::OvnDatabase.failures().find_map(|known| broken.iter().find(|it| std::ptr::eq(it.known, known)))?;
+    let means: BTreeMap<String, _> = broken.iter().map(|it| (it.known.why().english(), it.known.why())).collect();
     let means = listed(means.into_values());
     let (severity, summary) = match total {
         true => (Severity::Critical, say!("a database of ovn-central {}: no pod gets a port", means)),
         false => (Severity::Warning, say!("a database of ovn-central {}: the other members serve", means)),
     };
-    let remedy = Remedy::guided(say!("see the state of each member and free its disk if it is full; let one bad member join again while the others have a leader, and restore only if the majority is bad; do not restart ovs-ovn on any node meanwhile"))
-        .command(format!("kubectl -n {ns} get pods -l app=ovn-central -o wide -L ovn-nb-leader,ovn-sb-leader"))
-        .command(format!("kubectl -n {ns} exec {owner} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound"))
-        .command(format!("kubectl -n {ns} exec {owner} -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl ovsdb-server/get-db-storage-status OVN_Southbound"));
-    Finding::new(severity, object.clone(), summary, remedy)
+    let words = [
+        ("object_ns", &*object.namespace),
+        ("object_kind", &object.kind),
+        ("object", &object.name),
+        ("node", first.node),
+    ];
+    let mut remedy = cure_of(first.known, &words.map(|(name, word)| (name.into(), word.into())).into());
+    remedy.summary = say!("{}; do not restart ovs-ovn on any node meanwhile", remedy.summary);
+    // No other cure works on a full disk.
+    remedy.is_proved = first.known.name == "disk-full";
+    let finding = Finding::new(severity, object, summary, remedy)
         .detail("database")
-        .at(broken.iter().filter_map(|it| it.node).map(Place::node))
-        .at(total.then(|| network("ovn")))
-        .evidence(broken.iter().take(4).map(|it| it.shown.clone()))
+        .at(broken.iter().map(|it| Place::node(it.node)))
+        .at(total.then(|| network("ovn")));
+    Some(finding.evidence(broken.iter().take(4).map(|it| it.shown.clone())))
 }
 
 type Lost<'s> = (Vec<(&'s LogLine, &'s Pod)>, Vec<Unknown>);
@@ -203,16 +195,19 @@ fn ports(
     let mut remedy = Remedy::guided(say!(
         "delete these pods one by one, so that they are made again with a port; monitors and OSDs only while the quorum holds and PGs are active without them"
     ));
-    for (_, pod) in lost.iter().take(5) {
-        remedy = remedy.command(format!("kubectl -n {} delete pod {}", pod.metadata.namespace, pod.metadata.name));
+    for (at, (_, pod)) in lost.iter().take(5).enumerate() {
+        remedy = if at == 0 {
+            remedy.command(delete(pod))
+        } else {
+            remedy.later("when the one before is back", &delete(pod))
+        };
     }
-    Ok(Some(
-        Finding::new(severity, first, summary, remedy)
-            .also(objects)
-            .at(lost.iter().filter_map(|(_, pod)| daemon_place(pod)))
-            .since(lost.iter().filter_map(|(line, _)| line.at).min())
-            .evidence(lost.iter().take(3).map(|(line, _)| Evidence::log(ns, controller, "kube-ovn-controller", line))),
-    ))
+    let finding = Finding::new(severity, first, summary, remedy)
+        .also(objects)
+        .at(lost.iter().filter_map(|(_, pod)| daemon_place(pod)))
+        .since(lost.iter().filter_map(|(line, _)| line.at).min())
+        .evidence(lost.iter().take(3).map(|(line, _)| Evidence::log(ns, controller, "kube-ovn-controller", line)));
+    Ok(Some(finding))
 }
 
 #[cfg(test)]
@@ -228,26 +223,5 @@ mod tests {
         assert_eq!(port(&line("web-0.apps.fast.storage.ovn")), Some("web-0.apps.fast.storage.ovn"));
         assert_eq!(port(&line("node-elm-02")), None);
         assert_eq!(port("start to gc logical switch ports"), None);
-    }
-
-    #[test]
-    fn signs_are_told_apart() {
-        for (text, means) in [
-            (
-                "ovn-nbctl: transaction error: {\"details\":\"inconsistent data\",\"error\":\"ovsdb error\"}",
-                Some("holds inconsistent data"),
-            ),
-            (
-                "Readiness probe failed: nb health check failed: stuck in joining state",
-                Some("is stuck while it joins the others"),
-            ),
-            ("Readiness probe failed: nb health check failed", None),
-            (
-                "ERROR! host ip 10.1.0.4 not in env NODE_IPS 10.1.0.1,10.1.0.2",
-                Some("runs on a node that NODE_IPS does not list"),
-            ),
-        ] {
-            assert_eq!(meaning(text).map(|it| it.english()).as_deref(), means, "{text}");
-        }
     }
 }

@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use super::{app_of, namespace};
+use super::{app_of, namespace, wait};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::{Facts, Gap, Select};
@@ -77,18 +77,12 @@ fn finding(set: &DaemonSet, pods: &[Pod]) -> Option<Finding> {
         node
     ))
     .command(format!("kubectl -n {ns} delete pod {}", first.metadata.name))
-    .command(format!(
-        "kubectl -n {ns} wait pod -l app=ovs --field-selector spec.nodeName={node} --for=condition=Ready --timeout=10m"
-    ));
+    .command(wait(ns, app_of(set).unwrap_or(OVS), node));
     let severity = if minor(&has) == minor(&wants) { Severity::Info } else { Severity::Warning };
     let evidence =
         old.iter().take(2).map(|pod| Evidence::field(&ObjectRef::pod(pod), "spec.containers[0].image", image(pod)));
     let object = ObjectRef::of::<DaemonSet>(&set.metadata);
     let template = Evidence::field(&object, "spec.template.spec.containers[0].image", wanted);
-    Some(
-        Finding::new(severity, object, summary, remedy)
-            .at(nodes.into_iter().map(Place::node))
-            .evidence([template])
-            .evidence(evidence),
-    )
+    let finding = Finding::new(severity, object, summary, remedy).at(nodes.into_iter().map(Place::node));
+    Some(finding.evidence([template]).evidence(evidence))
 }

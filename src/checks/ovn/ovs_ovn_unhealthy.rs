@@ -1,11 +1,12 @@
-use super::{namespace, pods};
+use super::{namespace, pods, wait};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::net::{down, fails_anew, is_out_of_memory, last_words, status_evidence, trouble};
+use crate::check::{Answered, Finding, Remedy, Severity};
+use crate::checks::net::agent::{self, by_its_owner, each_down, fails_anew, how, killed};
+use crate::checks::net::delete;
 use crate::checks::node::memory_limit_too_small::set_memory;
 use crate::facts::{Facts, Gap};
-use crate::objects::kube::{ContainerStatus, Pod};
-use crate::products::kube_ovn::OVS_FAULTS;
+use crate::objects::kube::Pod;
+use crate::products::kube_ovn::{OVS, OVS_FAULTS};
 use crate::say;
 
 check! {
@@ -33,57 +34,37 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let ns = namespace(facts)?;
-    let down = down(facts, pods(facts, ns, "ovs-ovn-")?)?;
-    let told = facts.each(down.seen, |facts, (_, pod)| last_words(facts, pod, "openvswitch", OVS_FAULTS))?;
-    let findings = told.seen.into_iter().map(|((_, pod), words)| finding(pod, words)).collect();
-    Ok(Answered::judged(findings).blind(down.blind))
+    let rows = pods(facts, namespace(facts)?, "ovs-ovn-")?;
+    let errors = [OVS_FAULTS, &["|ERR|", "|EMER|"]].concat();
+    let (findings, blind) = each_down(facts, rows, ("openvswitch", &errors), finding)?;
+    Ok(Answered::judged(findings).blind(blind))
 }
 
-fn finding(pod: &Pod, words: Option<Evidence>) -> Finding {
-    let node = &pod.spec.node_name;
-    let (how, status) = trouble(pod);
-    let summary = say!("ovs-ovn on {} {}: the node's pod network is not programmed", node, how);
-    Finding::critical(ObjectRef::pod(pod), summary, remedy(pod))
-        .at([Place::node(node)])
-        .since(pod.unready_since())
-        .evidence(status.map(|status| status_evidence(pod, status)))
-        .evidence(words)
+fn finding(pod: &Pod) -> Finding {
+    let summary = say!("ovs-ovn on {} {}: the node's pod network is not programmed", pod.spec.node_name, how(pod));
+    agent::finding(Severity::Critical, pod, summary, remedy(pod))
 }
 
 fn remedy(pod: &Pod) -> Remedy {
-    let (ns, name, node) = (&pod.metadata.namespace, &pod.metadata.name, &pod.spec.node_name);
-    let log = format!("kubectl -n {ns} logs {name} -c openvswitch --tail=50");
-    let delete = format!("kubectl -n {ns} delete pod {name}");
-    let wait = format!(
-        "kubectl -n {ns} wait pod -l app=ovs --field-selector spec.nodeName={node} --for=condition=Ready --timeout=10m"
-    );
-    let owner = pod.metadata.controller().map_or("ovs-ovn", |owner| owner.name.as_str());
-    let mut ends = pod.statuses().filter(|status| !status.ready).filter_map(ContainerStatus::terminated);
-    if ends.any(is_out_of_memory) {
+    let (ns, node) = (&pod.metadata.namespace, &pod.spec.node_name);
+    let replaced = |remedy: Remedy| remedy.command(delete(pod)).command(wait(ns, OVS, node));
+    if killed(pod).is_some() {
+        let owner = pod.metadata.controller().map_or("ovs-ovn", |owner| owner.name.as_str());
         let strategy = r#"{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}"#;
-        return Remedy::proved(say!(
+        let remedy = Remedy::proved(say!(
             "give openvswitch more memory. With OnDelete no pod is replaced before it is deleted: begin with {}, and go on to each other node only when the monitors have quorum and PGs are clean; stop at the first node that is not Ready",
             node
         ))
         .command(format!("kubectl -n {ns} patch daemonset {owner} --type merge -p '{strategy}'"))
-        .command(set_memory(pod, "daemonset", owner, "openvswitch"))
-        .command(delete)
-        .command(wait);
+        .command(set_memory(pod, "daemonset", owner, "openvswitch"));
+        return replaced(remedy);
     }
     if fails_anew(pod) {
-        return Remedy::guided(say!(
-            "correct the image or the configuration of its DaemonSet: it keeps ovs-ovn on {} from starting, and a new pod would fail the same way",
-            node
-        ))
-        .command(format!("kubectl -n {ns} describe pod {name}"));
+        return by_its_owner(pod);
     }
-    Remedy::guided(say!(
+    let remedy = Remedy::guided(say!(
         "see that ovn-central has its leaders (OVN001), then delete the ovs-ovn pod of {} only, and wait until it and kube-ovn-cni there are Ready",
         node
-    ))
-    .command(log)
-    .command(delete)
-    .command(wait)
-    .auto()
+    ));
+    replaced(remedy).auto()
 }

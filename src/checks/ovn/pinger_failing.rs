@@ -1,7 +1,7 @@
 use super::{LOG_ERRORS, namespace, pods};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::net::{down, last_words, status_evidence, trouble};
+use crate::check::{Answered, Finding, Remedy, Severity};
+use crate::checks::net::agent::{self, each_down, how};
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::Pod;
 use crate::say;
@@ -29,21 +29,13 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let ns = namespace(facts)?;
-    let down = down(facts, pods(facts, ns, "kube-ovn-pinger-")?)?;
-    let told = facts.each(down.seen, |facts, (_, pod)| last_words(facts, pod, "pinger", LOG_ERRORS))?;
-    let findings = told.seen.into_iter().map(|((_, pod), words)| finding(pod, words)).collect();
-    Ok(Answered::judged(findings).blind(down.blind))
+    let rows = pods(facts, namespace(facts)?, "kube-ovn-pinger-")?;
+    let (findings, blind) = each_down(facts, rows, ("pinger", LOG_ERRORS), finding)?;
+    Ok(Answered::judged(findings).blind(blind))
 }
 
-fn finding(pod: &Pod, words: Option<Evidence>) -> Finding {
-    let (ns, name, node) = (&pod.metadata.namespace, &pod.metadata.name, &pod.spec.node_name);
-    let (how, status) = trouble(pod);
-    let remedy = Remedy::advice(say!("the pinger only shows that the pod network of {} fails: see its events", node))
-        .command(format!("kubectl -n {ns} describe pod {name}"));
-    Finding::warning(ObjectRef::pod(pod), say!("kube-ovn-pinger on {} {}", node, how), remedy)
-        .at([Place::node(node)])
-        .since(pod.unready_since())
-        .evidence(status.map(|status| status_evidence(pod, status)))
-        .evidence(words)
+fn finding(pod: &Pod) -> Finding {
+    let node = &pod.spec.node_name;
+    let remedy = Remedy::advice(say!("repair the pod network of {}: the pinger only shows that it fails", node));
+    agent::finding(Severity::Warning, pod, say!("kube-ovn-pinger on {} {}", node, how(pod)), remedy)
 }

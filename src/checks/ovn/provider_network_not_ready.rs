@@ -36,7 +36,7 @@ check! {
 const SETTLED: SignedDuration = SignedDuration::from_mins(2);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let ns = namespace(facts)?;
+    namespace(facts)?;
     let subnets = facts.subnets()?;
     if subnets.iter().all(|subnet| subnet.spec.vlan.is_empty()) {
         return Ok(Answered::NotApplicable("no Subnet is on a VLAN"));
@@ -60,7 +60,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let condition = conditions.find(|it| it.node == *node && it.kind == "Ready");
             let since = condition.and_then(|it| it.last_transition_time);
             if since.is_none_or(|since| facts.now().duration_since(since) >= SETTLED) {
-                findings.push(finding(ns, provider, node, condition, &users, severity));
+                findings.push(finding(provider, node, condition, &users, severity));
             }
         }
     }
@@ -68,7 +68,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 fn finding(
-    ns: &str,
     provider: &ProviderNetwork,
     node: &str,
     condition: Option<&NodeCondition>,
@@ -81,8 +80,8 @@ fn finding(
     let said = condition.map_or_else(|| say!("kube-ovn-cni does not say why"), |it| say!("{}", it.message));
     let summary = say!("the ProviderNetwork {} is not ready on {} ({}): {}", name, node, said, who);
     let remedy = Remedy::guided(say!("check that {} has the network interface that the ProviderNetwork names; name another one in customInterfaces, or exclude the node", node))
-        .command(format!("kubectl get provider-networks.kubeovn.io {name} -o yaml"))
-        .command(format!("kubectl -n {ns} get pods -l app=kube-ovn-cni -o wide --field-selector spec.nodeName={node}"));
+        .command(format!("ip -br link  # on {node}"))
+        .later("if the card has another name there, or none", &format!("kubectl edit provider-networks.kubeovn.io {name}"));
     let object = ObjectRef::new(kinds::PROVIDER_NETWORK, "", name);
     let shown = condition.map(|it| {
         let said = format!("{}: {}", it.reason, it.message);

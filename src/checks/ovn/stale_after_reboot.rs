@@ -1,14 +1,13 @@
 use jiff::{SignedDuration, Timestamp};
 
-use super::{LogOf, namespace, pods, proof};
+use super::{LogOf, namespace, pods, proof, wait};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::net::multus_daemon_sets;
 use crate::checks::node::{Boot, boots};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, LogLine, Unknown, both};
-use crate::objects::kube::{DaemonSet, Pod};
-use crate::products::kube_ovn::OVS_FAULTS;
+use crate::objects::kube::Pod;
+use crate::products::kube_ovn::{CNI, OVS, OVS_FAULTS};
 use crate::say;
 
 check! {
@@ -74,8 +73,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let proven = facts.each(suspects, |facts, suspect| fault(facts, ns, suspect))?;
     blind.extend(proven.blind);
-    let multus = multus_daemon_sets(facts)?;
-    let findings = proven.seen.iter().filter_map(|(suspect, line)| Some(finding(ns, suspect, line.as_ref()?, &multus)));
+    let findings = proven.seen.iter().filter_map(|(suspect, line)| Some(finding(ns, suspect, line.as_ref()?)));
     Ok(Answered::judged(findings.collect()).blind(blind))
 }
 
@@ -97,37 +95,24 @@ fn fault(facts: &Facts<'_>, ns: &str, suspect: &Suspect<'_>) -> Result<Option<Ev
     proof(facts, ns, &[cni, below, before], is_it)
 }
 
-fn finding(ns: &str, suspect: &Suspect<'_>, line: &Evidence, multus: &[&DaemonSet]) -> Finding {
+fn finding(ns: &str, suspect: &Suspect<'_>, line: &Evidence) -> Finding {
     let Suspect { cni, ovs, boot } = suspect;
     let (node, cni_name) = (&ovs.node, &cni.metadata.name);
-    let wait = |app: &str| {
-        format!(
-            "kubectl -n {ns} wait pod -l app={app} --field-selector spec.nodeName={node} --for=condition=Ready --timeout=5m"
-        )
-    };
-    let mut remedy = Remedy::proved(say!(
+    let remedy = Remedy::proved(say!(
         "check first that ovn-central has its leaders, monitors have quorum without this node and PGs are active. Then delete only the ovs-ovn pod of {} and wait: the node's pods start by themselves. If kube-ovn-cni ({}) or Multus there is not Ready after that, delete its pod too. Take another node only when this one is well and PGs clean",
         node,
         cni_name
     ))
-    .command(format!("kubectl -n {ns} get pods -l app=ovn-central -L ovn-nb-leader,ovn-sb-leader,ovn-northd-leader"))
     .command(format!("kubectl -n {ns} delete pod {}", ovs.name))
-    .command(wait("ovs"))
-    .command(wait("kube-ovn-cni"));
-    if let Some(multus) = multus.first() {
-        let label = multus.pod_labels();
-        remedy = remedy.command(format!(
-            "kubectl -n {} get pods -l {label} -o wide --field-selector spec.nodeName={node}",
-            multus.metadata.namespace
-        ));
-    }
+    .command(wait(ns, OVS, node))
+    .command(wait(ns, CNI, node))
+    .auto();
     let summary = say!(
         "since the boot of {} its OVS has no path to the gateway: ovs-ovn there is stale, and no pod of the node gets a network",
         node
     );
     let cni_object = ObjectRef::pod(cni);
     let unready = Evidence::field(&cni_object, "status.conditions[Ready]", "False").at(cni.unready_since());
-    let remedy = remedy.auto();
     Finding::critical(ObjectRef::pod_row(ovs, ns, format!("ovs-ovn@{node}")), summary, remedy)
         .at([Place::node(node)])
         .since(Some(boot.at))

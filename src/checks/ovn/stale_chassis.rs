@@ -65,10 +65,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 fn lasts(lines: &[&LogLine]) -> bool {
     let times = || lines.iter().filter_map(|line| line.at);
-    match (times().min(), times().max()) {
-        (Some(first), Some(last)) => last.duration_since(first) >= LASTING,
-        _ => false,
-    }
+    times().min().zip(times().max()).is_some_and(|(first, last)| last.duration_since(first) >= LASTING)
 }
 
 /// The node whose chassis a line of the controller is about, in the words of its releases.

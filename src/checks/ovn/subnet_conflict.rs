@@ -5,6 +5,7 @@ use ipnet::IpNet;
 use super::{namespace, network};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::net::overlap;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::address::is_masked;
@@ -75,12 +76,8 @@ fn unreadable(subnet: &Subnet, nodes: &[NodeRow]) -> Option<Finding> {
     .command(format!("kubectl get subnets.kubeovn.io {name} -o yaml > {name}.backup.yaml"))
     .command(format!("kubectl edit subnets.kubeovn.io {name}"));
     let everywhere = nodes.iter().map(|node| Place::node(&node.name));
-    let finding = Finding::critical(object.clone(), summary, remedy).detail("range").at(everywhere);
-    Some(finding.since(subnet.metadata.creation_timestamp).evidence([Evidence::field(
-        &object,
-        "spec.cidrBlock",
-        wrong,
-    )]))
+    let finding = Finding::critical(object, summary, remedy).detail("range").at(everywhere);
+    Some(finding.since(subnet.metadata.creation_timestamp).evidence([range(subnet)]))
 }
 
 /// The condition by which Kube-OVN refuses a Subnet for a conflict.
@@ -90,31 +87,25 @@ fn refusal(subnet: &Subnet) -> Option<&Condition> {
 }
 
 fn between(subnets: &[&Subnet]) -> Vec<Finding> {
-    let meets = |a: &Subnet, b: &Subnet| {
+    let meets = |(a, b): &(&Subnet, &Subnet)| {
         let same = (&a.spec.vpc, &a.spec.vlan) == (&b.spec.vpc, &b.spec.vlan);
         same && a.nets().iter().any(|one| b.nets().iter().any(|other| overlap(one, other)))
     };
     let pairs = subnets.iter().enumerate().flat_map(|(at, a)| subnets[at + 1..].iter().map(move |b| (*a, *b)));
-    let pairs = pairs.filter(|(a, b)| meets(a, b));
-    // The later one is the one that is refused.
-    let ordered =
-        pairs.map(|(a, b)| if a.metadata.creation_timestamp > b.metadata.creation_timestamp { (a, b) } else { (b, a) });
-    ordered
-        .map(|(later, first)| {
-            let summary = say!(
-                "the Subnets {} ({}) and {} ({}) overlap in one VPC",
-                later.metadata.name,
-                later.spec.cidr_block,
-                first.metadata.name,
-                first.spec.cidr_block
-            );
-            finding(later, summary).detail(&first.metadata.name).evidence([range(first)])
-        })
-        .collect()
-}
-
-fn overlap(a: &IpNet, b: &IpNet) -> bool {
-    a.contains(&b.network()) || b.contains(&a.network())
+    let findings = pairs.filter(meets).map(|(a, b)| {
+        // The later one is the one that is refused.
+        let (later, first) =
+            if a.metadata.creation_timestamp > b.metadata.creation_timestamp { (a, b) } else { (b, a) };
+        let summary = say!(
+            "the Subnets {} ({}) and {} ({}) overlap in one VPC",
+            later.metadata.name,
+            later.spec.cidr_block,
+            first.metadata.name,
+            first.spec.cidr_block
+        );
+        finding(later, summary).detail(&first.metadata.name).evidence([range(first)])
+    });
+    findings.collect()
 }
 
 fn with_nodes(subnet: &Subnet, nodes: &[NodeRow]) -> Option<Finding> {
@@ -181,7 +172,7 @@ fn finding(subnet: &Subnet, summary: crate::check::Text) -> Finding {
             .later("then", &unbind)
             .later("when no pod has an address of it", &format!("kubectl delete subnets.kubeovn.io {name}"))
     };
-    let remedy = remedy.command(format!("kubectl get ips.kubeovn.io -l ovn.kubernetes.io/subnet={name}"));
+    let remedy = remedy.later("the pods to make again are those that this lists", &super::addresses_of(name));
     let refusal = refusal(subnet);
     // Only one that is refused keeps its pods without an address.
     let place = refusal.map(|_| network(&subnet.spec.provider));

@@ -110,11 +110,12 @@ fn finding(cluster: &Cluster, subnet: &Subnet, waiting: &[&Waits<'_>], networks:
         }
     };
     let remedy = Remedy::proved(say!("delete the IP objects of {} whose pods do not exist any more; if there are none, give the namespace another Subnet", name))
-        .later("for each IP whose pod or virtual machine is gone", "kubectl delete ips.kubeovn.io <name>")
-        .command(format!("kubectl get ips.kubeovn.io -l ovn.kubernetes.io/subnet={name}"));
+        .later("to find those whose pod or virtual machine is gone", &super::addresses_of(name))
+        .later("for each of them", "kubectl delete ips.kubeovn.io <name>");
     // The range of an underlay network is not free to choose.
     let remedy = if spec.vlan.is_empty() {
-        let ns = waiting.first().map_or("<namespace>", |it| it.pod.metadata.namespace.as_str());
+        let ns = waiting.first().map(|it| &it.pod.metadata.namespace).or(spec.namespaces.first());
+        let ns = ns.map_or("<namespace>", String::as_str);
         let other = serde_json::json!({"provider": spec.provider, "vpc": spec.vpc, "namespaces": [ns]});
         remedy.later("if all are in use", &super::new_subnet(&format!("{name}-2"), other))
     } else {

@@ -1,7 +1,7 @@
 use super::namespace;
 use crate::check;
-use crate::check::{Answered, Finding, ObjectRef, Place, Remedy};
-use crate::checks::net::{down, status_evidence, trouble};
+use crate::check::{Answered, Finding, Remedy, Severity};
+use crate::checks::net::agent::{self, down, how};
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::Pod;
 use crate::say;
@@ -40,17 +40,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 fn finding(pod: &Pod) -> Finding {
-    let (ns, name, node) = (&pod.metadata.namespace, &pod.metadata.name, &pod.spec.node_name);
-    let (how, status) = trouble(pod);
+    let (name, node, how) = (&pod.metadata.name, &pod.spec.node_name, how(pod));
     let summary = if node.is_empty() {
         say!("the VPC NAT gateway pod {} on no node {}", name, how)
     } else {
         say!("the VPC NAT gateway pod {} on {} {}", name, node, how)
     };
-    let remedy = Remedy::advice(say!("see the pod's events; once the node's network works it starts by itself"))
-        .command(format!("kubectl -n {ns} describe pod {name}"));
-    Finding::warning(ObjectRef::pod(pod), summary, remedy)
-        .at(Some(node).filter(|node| !node.is_empty()).map(Place::node))
-        .since(pod.unready_since())
-        .evidence(status.map(|status| status_evidence(pod, status)))
+    let remedy = Remedy::advice(say!("once the node's network works it starts by itself"));
+    agent::finding(Severity::Warning, pod, summary, remedy)
 }

@@ -12,5 +12,5 @@ patch:
 remove: [ceph/namespaces/rook-ceph]
 expect:
   finds:
-    - {code: NET007, id: NET007/NetworkAttachmentDefinition/rook-ceph/cluster-net, severity: warning, says: ["0.0.0.0/1, 128.0.0.0/1", 192.168.141.1]}
+    - {code: NET007, id: NET007/NetworkAttachmentDefinition/rook-ceph/cluster-net, severity: warning, says: ["0.0.0.0/1, 128.0.0.0/1", 192.168.141.1, "&& kubectl -n rook-ceph delete pod rook-ceph-osd-0"]}
     - {code: NET008, id: NET008/NetworkAttachmentDefinition/rook-ceph/public-net#isDefaultGateway, severity: warning}

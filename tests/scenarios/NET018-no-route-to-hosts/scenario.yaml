@@ -47,7 +47,7 @@ expect:
     says:
     - 172.22.8.15
     - rook-ceph/public-net
-    - ceph osd dump
+    - ip route add 192.168.
     - DeadlineExceeded
   - code: CSI011
   roots:

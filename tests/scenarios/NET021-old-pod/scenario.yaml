@@ -42,6 +42,7 @@ expect:
     id: NET021/NetworkAttachmentDefinition/rook-ceph/cluster-net
     severity: warning
     says:
+    - "# when ceph osd ok-to-stop agrees"
     - rook-ceph-osd-1@elm-02 on elm-02 has 1500
     - the others 9000
     - kubectl -n rook-ceph delete pod rook-ceph-osd-1-798wnjcq9l-p6fwv

@@ -7,4 +7,4 @@ expect:
     - code: OVN001
       id: OVN001/Deployment/kube-system/ovn-central
       severity: critical
-      says: ['scale deployment ovn-central', northbound database, southbound database, northd, describe deployment ovn-central]
+      says: ['scale deployment ovn-central', northbound database, southbound database, northd]

@@ -14,6 +14,7 @@ expect:
   - code: OVN004
     severity: critical
     says:
+    - "# if nobody leads then"
     - nobody leads
     - no address allocated to pod
   roots:
