@@ -1,6 +1,9 @@
 about: the only pod of a policy engine is not Ready, and the operator's writes are refused
 base: healthy-classic-podnet
 add:
+  - path: cluster-scoped-resources/admissionregistration.k8s.io/validatingwebhookconfigurations.yaml
+    objects:
+      - {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: kyverno-resource}, webhooks: [{name: validate.kyverno.svc-fail, failurePolicy: Fail, clientConfig: {service: {name: kyverno-svc, namespace: kyverno}}}]}
   - path: namespaces/kyverno/core/services.yaml
     objects:
       - {apiVersion: v1, kind: Service, metadata: {name: kyverno-svc, namespace: kyverno}, spec: {clusterIP: 10.96.8.8, selector: {app: kyverno}}}
