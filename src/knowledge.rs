@@ -33,6 +33,7 @@ use written::Written;
 
 const FILES: &[(&str, &str)] = &[
     ("ceph", include_str!("knowledge/ceph.yaml")),
+    ("ceph-mon", include_str!("knowledge/ceph-mon.yaml")),
     ("csi", include_str!("knowledge/csi.yaml")),
     ("kube-ovn", include_str!("knowledge/kube-ovn.yaml")),
     ("kubernetes", include_str!("knowledge/kubernetes.yaml")),

@@ -8,7 +8,6 @@ mod class_missing;
 pub mod client_fenced;
 pub mod client_refused;
 pub mod cluster_config_stale;
-mod controller_network;
 pub mod controller_unhealthy;
 mod copied;
 pub mod csi_addons_node_failed;
@@ -19,6 +18,7 @@ pub mod driver_missing;
 pub mod driver_name_mismatch;
 pub mod driver_not_registered;
 pub(crate) mod errors;
+pub(crate) mod events;
 mod failing_apps;
 mod fault;
 mod file_limits;
@@ -47,8 +47,6 @@ pub mod snapshot_failing;
 pub mod snapshot_support_missing;
 mod snapshots_unserved;
 pub mod two_layouts;
-mod unmounted;
-mod unregistered;
 mod used_twice;
 mod volume_fault;
 pub mod volume_files_slow;
@@ -60,13 +58,14 @@ mod way;
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{SignedDuration, Timestamp};
+use serde::de::DeserializeOwned;
 
 use self::alone::{is_ours, served_family};
-use self::clash::Clash;
-use crate::check::{ObjectRef, Remedy};
-use crate::checks::opr::{restart, upgrade};
-use crate::facts::tables::PodRow;
+use crate::check::{Finding, FixKind, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::opr::{operator, restart};
+use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, Kind, Settled, both, kinds};
+use crate::knowledge::{Failure, Step};
 use crate::lang::{Listed, listed};
 use crate::objects::kube::{Container, ContainerStatus, DaemonSet, Meta, Pod, StorageClass, Template, condition};
 use crate::products::ceph_csi::{MANAGER, family};
@@ -124,6 +123,10 @@ impl<'s> Plugin<'s> {
         !self.is_controller() && !name.ends_with("-csi-addons") && !name.contains("plugin-holder-")
     }
 
+    fn container(&self, name: &str) -> Option<&'s Container> {
+        self.template.spec.containers.iter().find(|container| container.name == name)
+    }
+
     pub fn owns(&self, row: &PodRow) -> bool {
         let name = &self.metadata.name;
         if self.is_controller() { row.is_of_deployment(name) } else { row.is_of_daemon_set(name) }
@@ -172,13 +175,7 @@ pub(crate) fn is_plugin(name: &str) -> bool {
 
 /// The driver as an object, which is what a broken controller and a claim that waits for it share.
 pub(crate) fn driver_object(driver: &str) -> ObjectRef {
-    ObjectRef {
-        api_version: "storage.k8s.io/v1".into(),
-        kind: "CSIDriver".into(),
-        namespace: String::new(),
-        name: driver.into(),
-        stable: None,
-    }
+    ObjectRef::new(kinds::CSI_DRIVER, "", driver)
 }
 
 /// StorageClasses whose volumes come from Ceph, by name.
@@ -247,19 +244,18 @@ pub(crate) fn is_young(facts: &Facts<'_>, since: Option<Timestamp>) -> bool {
     since.is_some_and(|since| facts.now().duration_since(since) < PATIENCE)
 }
 
-/// What says why a driver is not deployed, and makes it: the operator of Rook, or the ceph-csi-operator where that one is
-/// there, whose Driver resources carry the reason.
-pub(crate) fn maker(facts: &Facts<'_>) -> Result<Remedy, Gap> {
+/// What deploys a driver: the operator of Rook, or the ceph-csi-operator where that one is there.
+fn maker(facts: &Facts<'_>) -> Result<Remedy, Gap> {
     let ns = &facts.cluster()?.operator_ns;
     if facts.csi_deployments()?.iter().any(|deployment| deployment.metadata.name == MANAGER) {
-        return Ok(Remedy::open(say!("read the status of the Driver and the log of the ceph-csi-operator: they say why the driver is not deployed (for example, a CSIDriver of the same name belongs to another installation)"))
-            .command(format!("kubectl -n {ns} get drivers.csi.ceph.io -o yaml"))
-            .command(format!("kubectl -n {ns} logs deployment/{MANAGER} --tail=100"))
-.later("if they name no error", &format!("kubectl -n {ns} rollout restart deployment {MANAGER}")));
+        let remedy = Remedy::open(say!(
+            "repair what keeps the ceph-csi-operator from deploying the driver; if it names nothing, restart it"
+        ));
+        return Ok(
+            remedy.later("if it names no error", &format!("kubectl -n {ns} rollout restart deployment {MANAGER}"))
+        );
     }
-    Ok(Remedy::open(say!("restart the Rook operator: it then deploys the drivers, or its log says why it cannot"))
-        .command(restart(ns))
-        .command(format!("kubectl -n {ns} logs deployment/rook-ceph-operator | grep -i csi")))
+    Ok(Remedy::open(say!("restart the Rook operator: it then deploys the drivers again")).command(restart(ns)))
 }
 
 /// Rook's version as (major, minor, patch).
@@ -268,14 +264,8 @@ pub(crate) type Version = (u32, u32, u32);
 /// The version in the tag of the operator's image; none if there is no tag, or the operator cannot be read:
 /// it only decides what a remedy says.
 pub(crate) fn rook_version(facts: &Facts<'_>) -> Result<Option<Version>, Gap> {
-    let ns = &facts.cluster()?.operator_ns;
-    let operators = match facts.operators().settled()? {
-        Ok(operators) => operators,
-        Err(_unreadable) => return Ok(None),
-    };
-    let operator = operators.iter().find(|operator| operator.metadata.namespace == *ns);
-    let image = operator.and_then(|operator| operator.spec.template.spec.containers.first());
-    Ok(image.and_then(|container| version(&container.image)))
+    let operator = operator(facts).settled()?.unwrap_or_default();
+    Ok(operator.and_then(|operator| version(&operator.spec.template.spec.containers.first()?.image)))
 }
 
 fn version(image: &str) -> Option<Version> {
@@ -303,54 +293,55 @@ fn class_with(class: &str, change: &serde_json::Value) -> String {
     format!("kubectl patch storageclass {class} --type merge -p {change} --dry-run=client -o yaml")
 }
 
-/// Adds how the controller plugins of the ceph-csi-operator leave the host network, in the releases where that is known.
-pub(crate) fn off_host_network(remedy: Remedy, ns: &str, version: Option<Version>, clash: &Clash<'_>) -> Remedy {
-    const WHEN: &str = "if pods reach monitors and OSDs from the pod network";
-    match version {
-        Some(version) if version >= (1, 20, 0) => {
-            clash.plugins().filter(Plugin::is_controller).fold(remedy, |remedy, plugin| {
-                let patch = r#"--type merge -p '{"spec":{"controllerPlugin":{"hostNetwork":false}}}'"#;
-                remedy.later(WHEN, &format!("kubectl -n {ns} patch drivers.csi.ceph.io {} {patch}", plugin.driver()))
-            })
-        }
-        Some(version) if version < (1, 18, 3) => {
-            remedy.later(WHEN, &configure(ns, r#""ROOK_ENFORCE_HOST_NETWORK":"false""#))
-        }
-        _ => remedy,
+/// The command that merges these fields into the specification of a Driver of the ceph-csi-operator.
+fn patch_driver(ns: &str, driver: &str, spec: &str) -> String {
+    format!(r#"kubectl -n {ns} patch drivers.csi.ceph.io {driver} --type merge -p '{{"spec":{{{spec}}}}}'"#)
+}
+
+/// The command that keeps the data of a volume whatever happens to its objects.
+fn retain(volume: &str) -> String {
+    format!(r#"kubectl patch persistentvolume {volume} -p '{{"spec":{{"persistentVolumeReclaimPolicy":"Retain"}}}}'"#)
+}
+
+/// A remedy for which no command was found is only words.
+pub(crate) fn or_advice(remedy: Remedy) -> Remedy {
+    if remedy.commands.is_empty() { Remedy { fix: FixKind::Advice, ..remedy } } else { remedy }
+}
+
+/// One finding about all of these objects, if there are any.
+pub(crate) fn about(severity: Severity, objects: &[ObjectRef], summary: Text, remedy: Remedy) -> Option<Finding> {
+    let (first, rest) = objects.split_first()?;
+    Some(Finding::new(severity, first.clone(), summary, remedy).also(rest.iter().cloned()))
+}
+
+fn claim_place(ns: &str, claim: &str) -> Place {
+    Place::Volume(format!("{ns}/{claim}"))
+}
+
+pub(crate) fn grouped<K: Ord, T>(items: impl IntoIterator<Item = (K, T)>) -> BTreeMap<K, Vec<T>> {
+    let mut groups: BTreeMap<K, Vec<T>> = BTreeMap::new();
+    for (key, item) in items {
+        groups.entry(key).or_default().push(item);
+    }
+    groups
+}
+
+/// What only explains a finding: none where it cannot be read, or is not offered.
+fn optional<T>(read: Result<T, Gap>) -> Result<Option<T>, Gap> {
+    match read {
+        Err(Gap::Unknown(_) | Gap::NotOffered(_)) => Ok(None),
+        read => read.map(Some),
     }
 }
 
-/// What ends a clash of metrics ports in the layout of the ceph-csi-operator, where a Driver has one port for both
-/// its plugins.
-pub(crate) fn without_liveness(ns: &str, version: Option<Version>, clash: &Clash<'_>) -> Remedy {
-    let summary = match version {
-        Some(version) if version >= (1, 20, 0) => say!(
-            "take `liveness` out of the Drivers and the OperatorConfig, or take the controller plugins off the host network: a Driver has one metrics port for both its plugins"
-        ),
-        Some(version) if version >= (1, 18, 3) => say!(
-            "take `liveness` out of the Drivers: Rook v1.18.3 and later does not set it, so what is there was left or set by hand"
-        ),
-        _ => say!(
-            "upgrade Rook to v1.18.3 or later, which no longer sets `liveness` on the Drivers. Until then take the controller plugins off the host network (ROOK_ENFORCE_HOST_NETWORK), but only if pods reach monitors and OSDs from the pod network: this moves every other pod of Rook as well. Do not edit a Driver: Rook overwrites it"
-        ),
-    };
-    let remedy = Remedy::proved(summary);
-    // Before that Rook writes it back.
-    if version.is_none_or(|version| version < (1, 18, 3)) {
-        let remedy = remedy.later("by Rook's upgrade guide, to v1.18.3 or later", &upgrade(ns, "<release>"));
-        return off_host_network(remedy, ns, version, clash);
-    }
-    let drivers: BTreeSet<&str> = clash.plugins().map(|plugin| plugin.driver()).collect();
-    drivers.into_iter().fold(remedy, |remedy, driver| {
-        let patch = r#"--type merge -p '{"spec":{"liveness":null}}'"#;
-        remedy.command(format!("kubectl -n {ns} patch drivers.csi.ceph.io {driver} {patch}"))
-    })
+/// The reasons for which a step fails, each with the variant that its name stands for.
+fn named_reasons<T: DeserializeOwned>(step: Step) -> impl Iterator<Item = (T, &'static Failure)> {
+    step.failures().filter_map(|failure| Some((serde_json::from_value(failure.name.as_str().into()).ok()?, failure)))
 }
 
-/// A text among the fields that a structured log line ends with: `{"error": "…"}`.
-pub(crate) fn quoted_json(line: &str, key: &str) -> Option<String> {
-    let fields: serde_json::Value = serde_json::from_str(&line[line.find('{')?..]).ok()?;
-    Some(fields.get(key)?.as_str()?.to_owned())
+/// The row of a pod on a node that is lost still says Running.
+pub(crate) fn is_lost(nodes: &[NodeRow], name: &str) -> bool {
+    nodes.iter().any(|node| node.name == name && !node.is_ready())
 }
 
 /// `Pod apps/a and 3 more`: some of these objects, and how many more there are.

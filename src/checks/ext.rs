@@ -7,13 +7,28 @@ pub mod external_unreachable;
 pub mod provider_needs;
 
 use crate::check::Remedy;
+use crate::facts::{Facts, Gap};
+use crate::objects::kube::StorageClass;
+use crate::objects::rook::CephCluster;
+use crate::shell::quoted;
 
 /// Adds the two steps of an import: what the provider prints, and the script that makes Secrets of it.
-pub(crate) fn import_again(remedy: Remedy, ns: &str) -> Remedy {
-    let export = format!("{EXPORT} --rbd-data-pool-name <pool> --namespace {ns} --format bash");
+pub(crate) fn import_again(remedy: Remedy, ns: &str, class: Option<&StorageClass>) -> Remedy {
+    let pool = class.filter(|class| !class.parameters.contains_key("fsName")).and_then(|it| it.parameters.get("pool"));
+    let pool = pool.map_or("<pool>".to_owned(), |pool| quoted(pool));
+    let export = format!("{EXPORT} --rbd-data-pool-name {pool} --namespace {ns} --format bash");
     remedy
         .later("on the provider, with the flags of the first import", &export)
         .later("here, after pasting what that prints", ". import-external-cluster.sh")
+}
+
+/// The CephCluster, if its Ceph runs elsewhere: to any other the checks of this area do not apply.
+fn external<'s>(facts: &Facts<'s>) -> Result<&'s CephCluster, Gap> {
+    Some(facts.ceph_cluster()?).filter(|it| it.spec.external.enable).ok_or_else(not_external)
+}
+
+fn not_external() -> Gap {
+    Gap::NotOffered("the cluster is not external".into())
 }
 
 const EXPORT: &str = "python3 create-external-cluster-resources.py";

@@ -23,13 +23,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::SignedDuration;
 
 use super::node::maintenance::in_maintenance;
-use super::opr::older;
+use super::opr::{OPERATOR, older};
 use crate::check::{ObjectRef, Place, Severity};
 use crate::facts::tables::PodRow;
-use crate::facts::{CephCommand, Fact, Facts, Gap, MonPod, Settled, Unknown, Why, kinds};
+use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, MonPod, Settled, Unknown, Why, kinds};
 use crate::objects::ceph::{Mon as MapMon, MonStatus};
 use crate::objects::kube::{ConfigMap, ContainerStatus, Deployment, Pod, PodSpec};
 use crate::objects::rook::CephCluster;
+use crate::shell::quoted;
 
 /// What the names of all monitors' Deployments begin with.
 pub(crate) const PREFIX: &str = "rook-ceph-mon-";
@@ -38,6 +39,11 @@ pub(crate) use crate::products::rook::MON_ENDPOINTS as ENDPOINTS;
 
 /// Why the checks of monitors do not apply to an external cluster.
 pub(crate) const EXTERNAL: &str = "the monitors of an external cluster live elsewhere";
+
+/// The cluster, if its monitors run here: to any other the checks of this area do not apply.
+fn own<'s>(facts: &Facts<'s>) -> Result<&'s Cluster, Gap> {
+    Some(facts.cluster()?).filter(|it| !it.external).ok_or_else(|| Gap::NotOffered(EXTERNAL.into()))
+}
 
 /// A monitor that has pods here.
 #[derive(Clone)]
@@ -75,6 +81,10 @@ pub(crate) fn mons<'s>(facts: &Facts<'s>) -> Result<Vec<Mon<'s>>, Gap> {
 /// A monitor as a place and as the object that Rook keeps for it.
 pub(crate) fn daemon(id: &str) -> Place {
     Place::daemon("mon", id)
+}
+
+fn places(id: &str, node: Option<&str>) -> impl Iterator<Item = Place> + use<> {
+    [daemon(id)].into_iter().chain(node.map(Place::node))
 }
 
 pub(crate) fn deployment(ns: &str, id: &str) -> ObjectRef {
@@ -135,6 +145,23 @@ pub(crate) fn existed(cluster: &CephCluster) -> bool {
     !ceph.fsid.is_empty() || !ceph.versions.is_empty()
 }
 
+fn wanted_count(cluster: &CephCluster) -> usize {
+    if cluster.spec.mon.count == 0 { 3 } else { cluster.spec.mon.count }
+}
+
+/// The commands that change the ConfigMap of the monitors while the operator, which would write it back, is stopped.
+fn rewrite(cluster: &Cluster, key: &str, value: &str) -> [String; 4] {
+    let Cluster { ns, operator_ns, .. } = cluster;
+    let data = quoted(&serde_json::json!({"data": {key: value}}).to_string());
+    let scale = |replicas: u8| format!("kubectl -n {operator_ns} scale deployment {OPERATOR} --replicas={replicas}");
+    [
+        format!("kubectl -n {ns} get configmap {ENDPOINTS} -o yaml > {ENDPOINTS}.backup.yaml"),
+        scale(0),
+        format!("kubectl -n {ns} patch configmap {ENDPOINTS} --type merge -p {data}"),
+        scale(1),
+    ]
+}
+
 /// How many of this many monitors make a quorum.
 pub(crate) fn majority(mons: usize) -> usize {
     mons / 2 + 1
@@ -161,6 +188,13 @@ pub(crate) struct Lost<'s> {
     pub gone: BTreeSet<&'s str>,
     /// Why Ceph did not answer.
     pub asked: Unknown,
+}
+
+impl Lost<'_> {
+    /// `mon.a probing, mon.c electing`
+    fn states(&self) -> String {
+        self.answered.iter().map(|it| format!("mon.{} {}", it.name, it.state)).collect::<Vec<_>>().join(", ")
+    }
 }
 
 /// Asks Ceph, and if it does not answer, each running monitor's own socket, which answers without a quorum.
@@ -241,12 +275,13 @@ fn is_member(status: &MonStatus) -> bool {
 /// The nodes that Rook assigned its monitors to; empty for those that the scheduler places. Only for places in
 /// findings: an unreadable map costs a link, never a finding.
 pub(crate) fn assigned_nodes(facts: &Facts<'_>) -> Result<BTreeMap<String, String>, Gap> {
-    let ns = &facts.cluster()?.ns;
-    let map = match facts.object::<ConfigMap>(ns, ENDPOINTS).settled()? {
-        Ok(Some(map)) => map,
-        Ok(None) | Err(_) => return Ok(BTreeMap::new()),
-    };
-    Ok(map.data.get("mapping").map_or_else(BTreeMap::new, |text| assigned(text)))
+    let map = facts.object::<ConfigMap>(&facts.cluster()?.ns, ENDPOINTS).settled()?.unwrap_or_default();
+    Ok(map.and_then(|map| map.data.get("mapping")).map(|text| assigned(text)).unwrap_or_default())
+}
+
+/// Where a monitor is or was, or else belongs.
+fn node_of<'s>(id: &str, mons: &[Mon<'s>], assigned: &'s BTreeMap<String, String>) -> Option<&'s str> {
+    mons.iter().find(|mon| mon.id == id).and_then(|mon| mon.node).or_else(|| assigned.get(id).map(String::as_str))
 }
 
 fn assigned(mapping: &str) -> BTreeMap<String, String> {

@@ -4,20 +4,17 @@ messages:
   releases: 'rook <1.15.0'
   means: 'csi-provisioner 5 has Topology switched on, which Rook before 1.15 does not switch off, and the nodes have no topology labels'
   cure: 'Remove the newer images from the settings of the operator (ROOK_CSI_PROVISIONER_IMAGE, ROOK_CSI_CEPH_IMAGE and the like), so that Rook takes those of its release; or upgrade Rook to 1.15 or later. Only if you want topology, set CSI_ENABLE_TOPOLOGY and label the nodes.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o yaml']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error generating accessibility requirements: no available topology found'
   source: https://github.com/ceph/ceph-csi/issues/4777
 - says: 'CephFS: mount failed'
   lasts: true
   means: 'this volume is of the old kind that the kubelet mounts itself: it names fixed monitors, which no longer exist or do not answer'
   cure: 'Compare the addresses in the message with those of the monitors now, and write the new ones into the volume (cephfs.monitors). Better move to a CSI volume, which follows the monitors.'
-  run: ['kubectl -n {ns} get svc -l app=rook-ceph-mon', 'kubectl -n {ns} get configmap rook-ceph-mon-endpoints -o yaml']
   seen: 'MountVolume.SetUp failed for volume "site" : CephFS: mount failed: mount failed: exit status 32'
   source: https://github.com/rook/rook/issues/5842
 - says: 'need a valid data pool'
   means: 'the pool that the StorageClass names is no data pool of the CephFS filesystem'
   cure: 'Make the StorageClass again with one of the data pools of the filesystem in parameter pool (Rook names them <filesystem>-<name> or <filesystem>-data0), or without pool. Pending claims follow when they are made again.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls', 'kubectl get storageclass -o yaml']
   seen: 'rados: ret=-22, Invalid argument: "invalid pool layout ''replicapool'' -- need a valid data pool"'
   source: https://github.com/rook/rook/issues/11272
 - says: 'ceph CSI image needs to be at least version'
@@ -25,32 +22,29 @@ messages:
   lasts: true
   means: 'this release of Rook does not support the version of the ceph-csi image that it is told to use: it is older than Rook wants, or newer than Rook knows'
   cure: 'Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook takes the version that fits, or upgrade Rook to a release that knows the image.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o yaml']
   seen: 'ceph-csi: failed to reconcile failed to configure ceph csi: invalid csi version: ceph CSI image needs to be at least version "v3.9.0"'
   source: https://github.com/rook/rook/issues/15360
 - says: 'does not support block volume provisioning'
   means: 'the provisioner of this StorageClass makes only volumes with a filesystem, and OSDs need raw block devices'
   cure: 'Name a StorageClass that can make block volumes in volumeClaimTemplates of the device set, then delete the waiting claims. For disks of the nodes themselves name them in spec.storage.nodes instead, without claims.'
-  run: ['kubectl get storageclass']
   seen: rancher.io/local-path does not support block volume provisioning
   source: https://github.com/rancher/local-path-provisioner/issues/463
 # How the driver finds the Ceph cluster
 - says: 'missing configuration for cluster ID "{id}"'
   means: 'clusterID {id}, named by the StorageClass or volume, is not in the configuration of the CSI driver'
   cure: Recreate the StorageClass with clusterID set to the namespace of the CephCluster, or to status.info.clusterID of a subvolume group or RADOS namespace. If {id} is right, restart rook-ceph-operator, which writes the entry.
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,CLUSTERID:.parameters.clusterID', 'kubectl -n {operator_ns} get clientprofiles.csi.ceph.io']
   seen: 'failed to fetch monitor list using clusterID (rook): missing configuration for cluster ID "rook"'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/csiconfig.go
 - says: 'empty monitor list for cluster ID ({id}) in config'
   means: 'the CSI configuration has cluster {id} without any monitor address'
   cure: Bring the monitors into quorum first; the operator writes their addresses when they run. If they have quorum, restart rook-ceph-operator so that it writes them again.
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide', 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator']
+  run: ['kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator']
   seen: 'failed to fetch monitor list using clusterID (rook-ceph): empty monitor list for cluster ID (rook-ceph) in config'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/csiconfig.go
 - says: 'error fetching configuration for cluster ID "{id}"'
   means: the file config.json with the Ceph clusters is not in the CSI pod
   cure: 'Restart rook-ceph-operator, which writes ConfigMap ceph-csi-config (classic CSI: rook-ceph-csi-config) for each CephCluster; then restart the CSI pods.'
-  run: ['kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', 'kubectl -n {operator_ns} get configmap ceph-csi-config rook-ceph-csi-config']
+  run: ['kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
   seen: 'error fetching configuration for cluster ID "rook-ceph": open /etc/ceph-csi-config/config.json: no such file or directory'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/csiconfig.go
 # The same where ceph-csi was installed without Rook, so that a person writes the configuration
@@ -58,55 +52,52 @@ messages:
   if: ['CephCluster no spec']
   means: 'clusterID {id}, named by the StorageClass or volume, is not in the configuration of the CSI driver'
   cure: 'Add an entry with clusterID {id} and the addresses of the monitors to config.json of the ConfigMap ceph-csi-config (with Helm csiConfig in the values of the chart). If {id} is not the fsid of the Ceph cluster, recreate the StorageClass with that instead.'
-  run: ['ceph fsid', 'ceph mon dump', 'kubectl -n {ns} get configmap ceph-csi-config -o yaml']
+  run: ['ceph fsid', 'ceph mon dump']
   seen: 'failed to fetch monitor list using clusterID (pve): missing configuration for cluster ID "pve"'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/csiconfig.go
 - says: 'empty monitor list for cluster ID ({id}) in config'
   if: ['CephCluster no spec']
   means: 'the CSI configuration has cluster {id} without any monitor address'
   cure: 'Write the addresses of the monitors into config.json of the ConfigMap ceph-csi-config (with Helm csiConfig in the values of the chart).'
-  run: ['ceph mon dump', 'kubectl -n {ns} get configmap ceph-csi-config -o yaml']
+  run: ['ceph mon dump']
   seen: 'failed to fetch monitor list using clusterID (pve): empty monitor list for cluster ID (pve) in config'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/csiconfig.go
 - says: 'connecting failed: rados: ret=-13, Permission denied'
   if: ['CephCluster no spec']
   means: the key in the CSI secret is not the one that Ceph has for this user
   cure: 'Write userID (without the prefix client.) and userKey into the Secret that the StorageClass names, as "ceph auth get" prints them. Then restart the pods of the driver.'
-  run: ['kubectl get storageclass -o yaml | grep -- -secret-name', '# with the key that ceph auth get-key prints: kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userKey":"<key>"}}''']
+  run: ['# with the key that ceph auth get-key prints: kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userKey":"<key>"}}''']
   seen: 'failed to get connection: connecting failed: rados: ret=-13, Permission denied'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go
 - says: 'connecting failed: rados: ret=-1, Operation not permitted'
   if: ['CephCluster no spec']
   means: 'Ceph refuses the user named in the CSI secret: wrong name, wrong key or too few rights'
   cure: 'Write userID (without the prefix client.) and userKey into the Secret that the StorageClass names, as "ceph auth get" prints them, and give the user the rights that ceph-csi documents. Then restart the pods of the driver.'
-  run: ['ceph auth ls', 'kubectl get storageclass -o yaml']
+  run: ['ceph auth ls']
   seen: 'failed to get connection: connecting failed: rados: ret=-1, Operation not permitted'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/docs/capabilities.md
 - says: 'running mount args: [-t ceph v2:'
   lasts: true
   means: 'the mount was given no monitor address that it understands: it knows plain ones, and none with a prefix such as v2:'
   cure: 'Write plain addresses into monitors of config.json in the ConfigMap ceph-csi-config, one for each monitor, such as 192.0.2.1:6789, without v2: before and /0 behind. Then restart the pods of the driver.'
-  run: ['kubectl -n {operator_ns} get configmap ceph-csi-config -o yaml']
   seen: 'an error (exit status 234) occurred while running mount args: [-t ceph v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0:/volumes/csi/a /b] stderr: unable to get monitor info from DNS SRV with service name: ceph-mon'
   source: https://github.com/ceph/ceph-csi/issues/3309
 - says: 'missing domain labels [{...}] on node'
   lasts: true
   means: 'the driver is told to take its topology from node labels (--domainlabels) that the node does not have'
   cure: 'If you want no topology, take the labels out of topology.domainLabels in the values of the chart, or --domainlabels out of the manifest; else give every node these labels. The chart ceph-csi-rbd 3.12.0 sets them unasked: upgrade it to 3.12.1 or later.'
-  run: ['# if you want topology, for each label and node: kubectl label node {node} <label>=<value>', 'kubectl get nodes --show-labels']
+  run: ['# if you want topology, for each label and node: kubectl label node {node} <label>=<value>']
   seen: 'missing domain labels [failure-domain/region failure-domain/zone] on node "w1"'
   source: https://github.com/ceph/ceph-csi/issues/4775
 - says: 'error mounting ceph root: {...}modprobe [ceph]'
   lasts: true
   means: 'the provisioner mounts the filesystem itself, and cannot load the kernel module ceph from its pod'
   cure: 'Mount /lib/modules of the host into the container csi-cephfsplugin of the provisioner, as the node plugin has it, or load the module on the nodes with "modprobe ceph". Better upgrade ceph-csi: later releases make volumes without a mount.'
-  run: ['kubectl -n {operator_ns} get pods -o wide']
   seen: 'error mounting ceph root: an error occurred while running (45) modprobe [ceph]: exit status 1: '
   source: https://github.com/ceph/ceph-csi/issues/317
 - says: 'clusterID must be set'
   means: the StorageClass has no parameter clusterID
   cure: Delete the StorageClass and recreate it with parameters.clusterID set to the namespace of the CephCluster. Parameters cannot be changed in place; existing volumes are not touched.
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,CLUSTERID:.parameters.clusterID']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = InvalidArgument desc = clusterID must be set'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/errors.go
 
@@ -134,13 +125,12 @@ messages:
 - says: 'desc = rados: ret=-1, Operation not permitted'
   means: the CSI user may log in, but has no right to write to these pools; for CephFS the rights ask for a tag that the pools lack
   cure: 'CephFS: set the tags with "ceph osd pool application set <metadata pool> cephfs metadata <filesystem>" and "... <data pool> cephfs data <filesystem>"; "tag cephfs metadata=" in the caps must name the filesystem, not the pool. RBD: give the user osd "profile rbd" for this pool with "ceph auth caps".'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth ls', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool ls detail']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth ls']
   seen: 'failed to provision volume with StorageClass "cephfs": rpc error: code = Internal desc = rados: ret=-1, Operation not permitted'
   source: https://github.com/ceph/ceph-csi/issues/5195
 - says: 'connecting failed: rados: ret=-110, Connection timed out'
   means: 'no monitor answers the CSI pod: wrong addresses, a firewall, or no quorum'
   cure: Open ports 3300, 6789 and 6800-7568 between CSI pods and storage nodes; from the CSI pod curl to port 3300 of a monitor must answer "ceph v2". If the monitors have no quorum, bring them back first.
-  run: ['kubectl -n {ns} get svc -l app=rook-ceph-mon', 'kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide']
   seen: 'failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go
 - says: 'connecting failed: rados: ret=-110, Connection'
@@ -149,7 +139,6 @@ messages:
   lasts: true
   means: 'the Ceph daemons are reached through a Multus network, into which this node itself has no way'
   cure: 'Give every node an address on the public network of Multus, or a route to the addresses of its pods: volumes are mounted by the node, not by a pod. With macvlan the node needs a macvlan interface of its own, since it does not reach pods through the master interface.'
-  run: ['kubectl get net-attach-def -A -o yaml', 'kubectl -n {ns} get pods -l app=rook-ceph-osd -o yaml']
   seen: 'failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go'
 - says: 'resize volume "{volume}" by resizer "{prefix}.{family}.csi.ceph.com"{...}provided secret is empty'
@@ -161,50 +150,42 @@ messages:
 - says: 'resize volume{...}provided secret is empty'
   means: the volume names no secret for expanding, since its StorageClass had none when the volume was made
   cure: 'Set spec.csi.controllerExpandSecretRef of the PersistentVolume to the name and namespace of the secret (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner). For new volumes recreate the StorageClass with csi.storage.k8s.io/controller-expand-secret-name and -namespace.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,SECRET:.spec.csi.controllerExpandSecretRef.name', 'kubectl get storageclass -o yaml']
   seen: 'resize volume "pvc-1" by resizer "rook-ceph.rbd.csi.ceph.com" failed: rpc error: code = Internal desc = provided secret is empty'
   source: https://github.com/rook/rook/issues/5379
 - says: 'snapshot{...}provided secret is empty'
   means: the VolumeSnapshotClass names no secret, so the driver may not take or delete snapshots
   cure: 'Add csi.storage.k8s.io/snapshotter-secret-name and -secret-namespace to the parameters of the VolumeSnapshotClass by recreating it (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner). Take the snapshot again. To delete an old one, set the annotations snapshot.storage.kubernetes.io/deletion-secret-* of its content.'
-  run: ['kubectl get volumesnapshotclass -o yaml', 'kubectl get volumesnapshotcontent']
   seen: 'Failed to check and update snapshot content: failed to take snapshot of the volume 0001-0009-rook-ceph-1: "rpc error: code = InvalidArgument desc = provided secret is empty"'
   source: https://github.com/rook/rook/issues/8728
 - says: 'failed to provision volume{...}provided secret is empty'
   means: the StorageClass names no secret for provisioning, or that secret has no data
   cure: 'Recreate the StorageClass with csi.storage.k8s.io/provisioner-secret-name and -namespace (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner in the namespace of the CephCluster). The waiting claim is tried again by itself.'
-  run: ['kubectl get storageclass -o yaml', 'kubectl -n {ns} get secrets']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = InvalidArgument desc = provided secret is empty'
   source: https://github.com/ceph/ceph-csi/issues/783
 - says: 'MountVolume{...}provided secret is empty'
   means: the volume names no secret for mounting, since its StorageClass had none when the volume was made
   cure: 'Recreate the StorageClass with csi.storage.k8s.io/node-stage-secret-name and -namespace (Rook: rook-csi-rbd-node or rook-csi-cephfs-node). A volume that holds data needs a new PersistentVolume object for the same volumeHandle with spec.csi.nodeStageSecretRef; set its reclaim policy to Retain before.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,SECRET:.spec.csi.nodeStageSecretRef.name', 'kubectl get storageclass -o yaml']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = InvalidArgument desc = provided secret is empty'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/nodeserver.go
 - says: 'provided secret is empty'
   weak: true
   means: the StorageClass or volume names no secret for this step, or the secret has no data
   cure: Add the missing pair csi.storage.k8s.io/...-secret-name and -secret-namespace (provisioner, controller-expand, node-stage) to the StorageClass by recreating it. Volumes that exist keep what their PersistentVolume says in spec.csi.
-  run: ['kubectl get storageclass -o yaml', 'kubectl -n {ns} get secrets']
   seen: 'GRPC error: rpc error: code = InvalidArgument desc = provided secret is empty'
   source: https://github.com/ceph/ceph-csi/issues/783
 - says: 'missing ID field ''{field}'' in secrets'
   means: 'the CSI secret has no key {field}'
   cure: 'Name the secrets that Rook writes in the StorageClass: rook-csi-rbd-provisioner and rook-csi-rbd-node, or rook-csi-cephfs-provisioner and rook-csi-cephfs-node. In a secret of your own add {field} with the Ceph user without "client.". Older ceph-csi wants adminID and adminKey for CephFS; give both pairs.'
-  run: ['kubectl -n {ns} get secrets']
   seen: 'rpc error: code = InvalidArgument desc = failed to get admin credentials from node stage secrets: missing ID field ''adminID'' in secrets'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/credentials.go
 - says: 'missing key field ''{field}'' in secrets'
   means: 'the CSI secret has no value under {field}'
   cure: Put the key of the Ceph user ("ceph auth get-key") under {field}. If Rook wrote the secret, restart rook-ceph-operator, which writes it again.
-  run: ['kubectl -n {ns} get secrets']
   seen: 'rpc error: code = Internal desc = missing key field ''userKey'' in secrets'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/credentials.go
 - says: 'error getting secret {secret} in namespace {where}: secrets'
   means: 'the StorageClass names secret {secret} in namespace {where}, which does not exist'
   cure: Recreate the StorageClass with csi.storage.k8s.io/*-secret-namespace set to the namespace of the CephCluster, where Rook keeps rook-csi-rbd-provisioner and rook-csi-cephfs-provisioner. If they are missing there, the CephCluster is not ready yet, or spec.csi.skipUserCreation is true.
-  run: ['kubectl -n {where} get secrets', 'kubectl -n {ns} get cephcluster']
   seen: 'failed to provision volume with StorageClass "ceph-block": error getting secret rook-csi-rbd-provisioner in namespace rook-ceph: secrets "rook-csi-rbd-provisioner" not found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 
@@ -212,31 +193,26 @@ messages:
 - says: 'pool ({pool}) not found in Ceph cluster'
   means: 'pool {pool}, named by the StorageClass, does not exist in Ceph'
   cure: Create CephBlockPool {pool}, or recreate the StorageClass with the right pool if the name is mistyped. The data pool of a CephFilesystem is called <file system>-data0 or <file system>-<pool name>.
-  run: ['kubectl -n {ns} get cephblockpool,cephfilesystem', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd lspools']
   seen: 'rpc error: code = Internal desc = pool not found: pool (replicapool) not found in Ceph cluster'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/cephcmds.go
 - says: 'pool ID({id}) not found in Ceph cluster'
   means: 'the volume lies in a pool with number {id}, which no longer exists'
   cure: 'Find out who deleted the pool: a pool created again under the same name has another number and none of the old images. If the cluster was restored or mirrored, map the old number to the new one with a ClientProfileMapping. Otherwise restore the data from a backup into a new volume.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd lspools']
   seen: 'pool not found: pool ID(4) not found in Ceph cluster'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/cephcmds.go
 - says: 'could not find metadata pool for {fs}'
   means: the file system in fsName of the StorageClass does not exist in Ceph
   cure: 'Recreate the StorageClass with the name of an existing CephFilesystem in fsName. If the name is right, the operator has not created the file system yet: its status says why.'
-  run: ['kubectl -n {ns} get cephfilesystem', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls']
   seen: 'rpc error: code = InvalidArgument desc = pool not found: could not find metadata pool for myfs'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/core/filesystem.go
 - says: 'empty pool name or topologyConstrainedPools to provision volume'
   means: the StorageClass has no parameter pool
   cure: Delete the StorageClass and recreate it with parameters.pool set to the name of a CephBlockPool.
-  run: ['kubectl -n {ns} get cephblockpool']
   seen: 'rpc error: code = InvalidArgument desc = missing required parameter: empty pool name or topologyConstrainedPools to provision volume'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - says: 'missing or empty pool name to provision volume from'
   means: the StorageClass has no parameter pool
   cure: Delete the StorageClass and recreate it with parameters.pool set to the name of a CephBlockPool.
-  run: ['kubectl -n {ns} get cephblockpool']
   seen: 'rpc error: code = InvalidArgument desc = missing or empty pool name to provision volume from'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 
@@ -245,21 +221,18 @@ messages:
   weak: true
   means: an earlier request for the same volume still hangs in the driver, mostly because Ceph does not answer
   cure: 'Repair what holds the first request: look at the health of Ceph and at the way from the CSI pod to monitors and OSDs. Then restart the provisioner pods (if a claim waits) or the node plugin on the node of the pod (if a mount waits); that drops the hanging request.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph status']
   seen: 'rpc error: code = Aborted desc = an operation with the given Volume ID pvc-11111111-2222-3333-4444-555555555555 already exists'
   source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-csi-common-issues.md
 - says: 'an operation with the given Snapshot ID {id} already exists'
   weak: true
   means: an earlier request for the same snapshot still hangs in the driver, mostly because Ceph does not answer
   cure: Look at the health of Ceph. When it is well again, restart the provisioner pods so that they drop the hanging request.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph status']
   seen: 'rpc error: code = Aborted desc = an operation with the given Snapshot ID snapshot-11111111-2222-3333-4444-555555555555 already exists'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/idlocker.go
 - says: 'desc = an operation with the given Snapshot ID'
   if: ['Ceph health.checks.PG_AVAILABILITY']
   means: 'placement groups of Ceph are inactive, so every request that touches them hangs'
   cure: 'Bring the OSDs back that hold the inactive placement groups; the request is repeated by itself.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail', 'kubectl -n {ns} get pods -l app=rook-ceph-osd']
   seen: 'rpc error: code = Aborted desc = an operation with the given Snapshot ID snapshot-11111111-2222-3333-4444-555555555555 already exists'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/idlocker.go'
 
@@ -273,19 +246,17 @@ messages:
 - says: 'RBD image feature set mismatch'
   means: the image has features that the kernel of the node does not know
   cure: 'Install a newer kernel on the node, or turn off the features that the message lists with "rbd feature disable". For new volumes set imageFeatures of the StorageClass to layering, which every kernel supports.'
-  run: ['kubectl get nodes -o wide']
   seen: 'RBD image feature set mismatch. You can disable features unsupported by the kernel with "rbd feature disable replicapool/csi-vol-1 object-map fast-diff deep-flatten".'
   source: https://github.com/ceph/ceph/pull/13812
 - says: 'unsupported krbd Feature'
   means: the kernel of the node lacks a feature that the StorageClass asks for in imageFeatures
   cure: 'Install a newer kernel (5.4 or later knows all features of Rook''s examples), or recreate the StorageClass with imageFeatures: layering. For volumes that exist turn the feature off with "rbd feature disable".'
-  run: ['kubectl get nodes -o wide']
   seen: 'rpc error: code = Internal desc = unsupported krbd Feature'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/nodeserver.go
 - says: 'wrong fs type, bad option, bad superblock on /dev/{device}'
   means: 'the kernel of this node cannot read the file system of the volume: it was made by newer XFS tools than the kernel knows, or it is damaged'
   cure: 'Upgrade the kernel of this node, or run the pod on a newer one, if its kernel log (dmesg) says "Superblock has unknown ... features"; for new volumes ext4 helps too (csi.storage.k8s.io/fstype). Otherwise take a snapshot first, then repair with fsck or xfs_repair. Never format the volume.'
-  run: ['kubectl get nodes -o wide', '# if the kernel is too old, so that the pod goes elsewhere: kubectl cordon {node}']
+  run: ['# if the kernel is too old, so that the pod goes elsewhere: kubectl cordon {node}']
   seen: 'mount failed: exit status 32 Output: mount: /var/lib/kubelet/plugins/kubernetes.io/csi/globalmount: wrong fs type, bad option, bad superblock on /dev/rbd0, missing codepage or helper program, or other error.'
   source: https://github.com/ceph/ceph-csi/issues/966
 - says: 'desc = flatten in progress'
@@ -297,19 +268,16 @@ messages:
 - says: 'rbd: map failed: (22) Invalid argument'
   means: the kernel of the node does not understand a map option, mostly ms_mode, which needs kernel 5.11
   cure: 'Install kernel 5.11 or later on the node. If that cannot be, set spec.network.connections.requireMsgr2, encryption and compression of the CephCluster to false, so that clients use port 6789. Read the kernel log of the node: it names the option.'
-  run: ['kubectl get nodes -o wide', 'kubectl -n {ns} get cephcluster -o jsonpath=''{.items[*].spec.network.connections}''']
   seen: 'rbd: sysfs write failed rbd: map failed: (22) Invalid argument'
   source: https://github.com/rook/rook/issues/11541
 - says: 'rbd: map failed: (95) Operation not supported'
   means: the kernel of the node is too old for the features of this RBD image, such as object-map, fast-diff and deep-flatten
   cure: 'Install kernel 5.4 or later on the node; 3.10 of CentOS 7 knows few features. Or set imageFeatures: layering in the StorageClass for new volumes, and take the other features off old images with "rbd feature disable".'
-  run: ['kubectl get nodes -o wide']
   seen: 'rbd: sysfs write failed rbd: map failed: (95) Operation not supported'
   source: https://github.com/rook/rook/issues/9514
 - says: 'rbd: map failed: (6) No such device or address'
   means: the kernel of the node does not know a feature of this RBD image
   cure: 'Install kernel 5.4 or later on the node, or take the features that the kernel log names off the image with "rbd feature disable". For new volumes set imageFeatures: layering in the StorageClass.'
-  run: ['kubectl get nodes -o wide']
   seen: 'rbd: sysfs write failed rbd: map failed: (6) No such device or address'
   source: https://github.com/ceph/ceph/pull/13812
 - says: 'rbd: map failed: (13) Permission denied'
@@ -321,7 +289,6 @@ messages:
 - says: 'rbd: map failed: (5) Input/output error'
   means: 'the kernel of the node cannot speak with this Ceph cluster, mostly because it is too old or lacks a feature'
   cure: Install a kernel of 4.17 or later on the node, or lower the CRUSH tunables and the required client release of Ceph. The kernel log of the node names the lacking feature ("feature set mismatch").
-  run: ['kubectl get nodes -o wide']
   seen: 'rbd: sysfs write failed rbd: map failed: (5) Input/output error'
   source: https://github.com/ceph/ceph-csi/issues/2397
 - says: 'rbd: map failed: (30) Read-only file system'
@@ -332,31 +299,27 @@ messages:
 - says: 'cannot map image {image} it is not primary'
   means: the image is the secondary copy of a mirrored volume and must not be written here
   cure: 'If this site shall take over, demote the image at the other site first, then promote it here through the VolumeReplication (replicationState: primary). If not, run the application at the other site.'
-  run: ['kubectl get volumereplication -A']
   seen: 'cannot map image replicapool/csi-vol-1 it is not primary'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - says: 'rbd {image} is still being used'
   means: the image cannot be deleted while a node has it open
   cure: Delete the pod or VolumeAttachment that still uses the volume; "rbd status" shows its node, and a watcher of a dead node goes after some 30 seconds. The deletion is repeated by itself.
-  run: ['kubectl get volumeattachment']
   seen: 'rpc error: code = Internal desc = rbd csi-vol-11111111-2222-3333-4444-555555555555 is still being used'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - says: 'rbd: map failed: (110) Connection timed out'
   means: the kernel of this node gets no answer from monitors or OSDs
   cure: Open ports 3300, 6789 and 6800-7568 from this node to all monitor and OSD addresses; volumes can be created while only the OSDs are blocked. For an external cluster check that the nodes have a route to its public network. Look for OSDs that are down as well.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd dump', '# if firewalld closes them: firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload  # on each host of Ceph, if it is on the host network']
+  run: ['# if firewalld closes them: firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload  # on each host of Ceph, if it is on the host network']
   seen: 'rbd: sysfs write failed rbd: map failed: (110) Connection timed out'
   source: https://github.com/rook/rook/issues/12759
 - says: 'rbd: map failed: (108) Cannot send after transport endpoint shutdown'
   means: Ceph has blocked the address of this node (blocklist), after a fence or a broken lock
   cure: 'If the node is healthy and rebooted since the fence, delete its NetworkFence or take the out-of-service taint away, then remove its address with "ceph osd blocklist rm". Reboot the node first if it still has images mapped from before.'
-  run: ['kubectl get networkfences.csiaddons.openshift.io', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls']
   seen: 'rbd: sysfs write failed rbd: map failed: (108) Cannot send after transport endpoint shutdown'
   source: https://github.com/red-hat-storage/ocs-ci/issues/13690
 - says: 'rbd: map failed: (2) No such file or directory'
   means: the image or its pool does not exist for the user of the node plugin, or the kernel has no rbd module
   cure: Load the module on the node ("modprobe rbd") if "rbd info" shows the image. If the image does not exist, find out who deleted it; a new claim will not bring the data back.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd lspools']
   seen: 'rbd: sysfs write failed rbd: map failed: (2) No such file or directory'
   source: https://github.com/rancher-archives/rke/issues/362
 - says: 'rbd: map failed: (1) Operation not permitted'
@@ -373,7 +336,6 @@ messages:
 - says: 'Module rbd not found in directory'
   means: the kernel of the node has no rbd module
   cure: 'Install the package with the extra modules of your kernel (linux-modules-extra on Ubuntu and many ARM boards), or another kernel; then restart the node plugin pod. Without the module use only CephFS. On NixOS and in k3d the modules lie elsewhere: mount their folder into the plugin as volume lib-modules (NixOS: /run/current-system/kernel-modules/lib/modules, and /nix).'
-  run: ['kubectl get nodes -o wide']
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/5.15.0-1060-kvm'
   source: https://github.com/rook/rook/issues/1985
 - says: 'Module rbd not found in'
@@ -381,7 +343,6 @@ messages:
   lasts: true
   means: 'NixOS keeps its kernel modules in another folder than the one that the CSI plugin sees'
   cure: 'Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart by themselves.'
-  run: ['kubectl -n {operator_ns} get cm rook-ceph-operator-config -o yaml']
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/5.15.0-1060-kvm'
   source: 'https://github.com/rook/rook/blob/master/Documentation/Getting-Started/Prerequisites/prerequisites.md'
 - says: could not insert 'ceph'
@@ -401,7 +362,6 @@ messages:
 - says: 'Module ceph not found in directory'
   means: the kernel of the node has no ceph module, so CephFS cannot be mounted by the kernel
   cure: 'Install the package with the extra modules of your kernel (linux-modules-extra on Ubuntu), or another kernel; then restart the node plugin pod. Until then set cephFsClientType of the CephFS Driver to autodetect (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "false"). On NixOS and in k3d the modules lie elsewhere: mount their folder into the plugin as volume lib-modules (NixOS: /run/current-system/kernel-modules/lib/modules, and /nix).'
-  run: ['kubectl get nodes -o wide']
   seen: 'modprobe: FATAL: Module ceph not found in directory /lib/modules/5.15.0-1060-kvm'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/mounter/kernel.go
 - says: 'Module ceph not found in'
@@ -409,7 +369,6 @@ messages:
   lasts: true
   means: 'NixOS keeps its kernel modules in another folder than the one that the CSI plugin sees'
   cure: 'Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart by themselves.'
-  run: ['kubectl -n {operator_ns} get cm rook-ceph-operator-config -o yaml']
   seen: 'modprobe: FATAL: Module ceph not found in directory /lib/modules/5.15.0-1060-kvm'
   source: 'https://github.com/rook/rook/blob/master/Documentation/Getting-Started/Prerequisites/prerequisites.md'
 - says: 'running modprobe args: [ceph]'
@@ -417,20 +376,17 @@ messages:
   lasts: true
   means: 'NixOS keeps its kernel modules in another folder than the one that the CSI plugin sees'
   cure: 'Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart by themselves.'
-  run: ['kubectl -n {operator_ns} get cm rook-ceph-operator-config -o yaml']
   seen: 'rpc error: code = Internal desc = an error (exit status 1) occurred while running modprobe args: [ceph]'
   source: 'https://github.com/rook/rook/blob/master/Documentation/Getting-Started/Prerequisites/prerequisites.md'
 - says: 'no ceph mounters found on system'
   means: the node has neither the ceph kernel module nor ceph-fuse
   cure: Install a kernel with the ceph module on the node and restart the CephFS node plugin pod.
-  run: ['kubectl get nodes -o wide']
   seen: 'no ceph mounters found on system'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/mounter/volumemounter.go
 - says: 'does not support required features'
   in: [csi-, rook-ceph.]
   means: the kernel of the node is older than some functions of ceph-csi want (deep-flatten and others)
   cure: Install kernel 5.4 or later on the node if images with more than the feature layering are used; otherwise leave it.
-  run: ['kubectl get nodes -o wide']
   seen: 'kernel 4.1.0-25.el7.x86_64 does not support required features'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/util.go
 - says: 'failed to blocklist client'
@@ -449,13 +405,11 @@ messages:
 - says: 'multi node access modes are only supported on rbd `block` type volumes'
   means: the claim asks for ReadWriteMany on a block storage class with a file system
   cure: 'Use a CephFS StorageClass for ReadWriteMany with files, or ReadWriteOnce on RBD. ReadWriteMany on RBD needs volumeMode: Block, as virtual machines use it. The claim must be deleted and recreated.'
-  run: ['kubectl get storageclass']
   seen: 'rpc error: code = InvalidArgument desc = multi node access modes are only supported on rbd `block` type volumes'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - says: 'RWX access mode request is only valid for volumes with access type `block`'
   means: a pod wants a block volume with a file system on several nodes at once
   cure: 'Use a CephFS StorageClass for ReadWriteMany with files, or volumeMode: Block with a program that can share a device.'
-  run: ['kubectl get storageclass']
   seen: 'rpc error: code = InvalidArgument desc = rbd: RWX access mode request is only valid for volumes with access type `block`'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/nodeserver.go
 - says: 'readOnly accessMode is supported only with content source'
@@ -471,7 +425,6 @@ messages:
 - says: 'desc = invalid feature'
   means: imageFeatures of the StorageClass has a word that ceph-csi does not know, or blanks between the words
   cure: Recreate the StorageClass. Allowed are layering, exclusive-lock, object-map, fast-diff, deep-flatten and journaling, with commas and no blanks.
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,FEATURES:.parameters.imageFeatures']
   seen: 'rpc error: code = InvalidArgument desc = invalid feature  exclusive-lock'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 
@@ -479,7 +432,7 @@ messages:
 - says: 'snapshots count {count} on image: {image} reached configured hard limit'
   means: 'the image has {count} snapshots, more than ceph-csi allows'
   cure: 'Delete VolumeSnapshots that are no longer needed, and look whether their RBD snapshots go as well. ceph-csi flattens clones in the background to free the rest; wait for the tasks of "ceph rbd task list".'
-  run: ['kubectl get volumesnapshot -A', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list']
   seen: 'snapshots count 452 on image: replicapool/csi-vol-1 reached configured hard limit 450'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - says: 'flatten is in progress for image {image}'
@@ -503,43 +456,36 @@ messages:
 - says: 'snapshot {id} has pending clones'
   means: a volume is still being made from the snapshot, so it cannot be deleted
   cure: Wait until the claims made from this snapshot are bound; the deletion then goes through. If such a claim was given up, delete it.
-  run: ['kubectl get pvc -A']
   seen: 'rpc error: code = FailedPrecondition desc = snapshot 0001-0009-rook-ceph-0000000000000001-1111 has pending clones'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/controllerserver.go
 - says: 'volume has snapshots'
   means: the CephFS volume cannot be deleted while it has snapshots
   cure: Delete the VolumeSnapshots of this volume, or the volume groups that made them; the PersistentVolume then goes by itself.
-  run: ['kubectl get volumesnapshot,volumesnapshotcontent -A']
   seen: 'rpc error: code = FailedPrecondition desc = volume has snapshots'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/errors/errors.go
 - says: 'is smaller than source volume size'
   means: the new claim asks for less space than the volume or snapshot that it copies
   cure: Delete the claim and create it with at least the size of its source.
-  run: ['kubectl get pvc,volumesnapshot -A']
   seen: 'rpc error: code = InvalidArgument desc = cannot clone from volume csi-vol-1: volume size 1073741824 is smaller than source volume size 5368709120'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - says: 'snapshot {name} not bound'
   means: 'VolumeSnapshot {name} has no content yet, so no volume can be made from it'
   cure: 'Install the snapshot-controller of external-snapshotter, which Rook does not bring, and set snapshotPolicy: volumeSnapshot of the Driver. If the VolumeSnapshot has an error in its status, repair what that names, mostly the VolumeSnapshotClass.'
-  run: ['kubectl get volumesnapshot,volumesnapshotclass -A']
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name snap-1: snapshot snap-1 not bound'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'is not handled by CSI driver of StorageClass'
   means: the snapshot was made by another driver than the one of the StorageClass
   cure: Create the claim with a StorageClass of the driver that made the snapshot; RBD snapshots cannot be restored to CephFS.
-  run: ['kubectl get volumesnapshotcontent']
   seen: 'snapshotcontent snapcontent-1 for snapshot snap-1 is not handled by CSI driver of StorageClass rook-cephfs'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'is less than the size {size} for the source snapshot'
   means: 'the new claim asks for less space than its snapshot needs ({size} bytes)'
   cure: Delete the claim and create it with at least the restoreSize of the VolumeSnapshot.
-  run: ['kubectl get volumesnapshot -A']
   seen: 'requested volume size 1073741824 is less than the size 5368709120 for the source snapshot snap-1'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'cannot find default snapshot class'
   means: no VolumeSnapshotClass for this driver is marked as default
   cure: 'Name a class in spec.volumeSnapshotClassName, or annotate one with snapshot.storage.kubernetes.io/is-default-class: "true". Its driver must be the provisioner of the StorageClass.'
-  run: ['kubectl get volumesnapshotclass']
   seen: 'failed to get input parameters to create snapshot snap-1: "cannot find default snapshot class"'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'cannot snapshot a snapshot-backed volume'
@@ -560,7 +506,6 @@ messages:
 - says: 'clone from snapshot failed'
   means: CephFS could not copy the snapshot; the words after it give the reason
   cure: Free space if the pool or the quota is full. ceph-csi removes the failed clone and tries again; if not, delete the claim and recreate it.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph df']
   seen: 'rpc error: code = Internal desc = clone from snapshot failed: No space left on device (errno)'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/errors/errors.go
 
@@ -568,7 +513,6 @@ messages:
 - says: 'missing encryption passphrase in secrets'
   means: the volume is encrypted with a passphrase from the CSI secret, and that secret has none
   cure: Add encryptionPassphrase to the secret that the StorageClass names for provisioner and node-stage. For volumes that exist it must be the very passphrase they were made with. If another key store is meant, set encryptionKMSID in the StorageClass.
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = invalid encryption kms configuration: missing encryption passphrase in secrets'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/secretskms.go
 - says: 'can not encrypt rbdImage {image} that already has file system: {fs}'
@@ -579,19 +523,16 @@ messages:
 - says: 'could not find KMS provider "{name}"'
   means: 'the key store configuration names a type {name} that ceph-csi does not know'
   cure: 'Correct KMS_PROVIDER or encryptionKMSType in the key store ConfigMap: vault, vaulttokens, vaulttenantsa, metadata, kmip, aws-metadata, aws-sts-metadata, azure-kv, ibmkeyprotect.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'invalid encryption kms configuration: could not find KMS provider "vaults"'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - says: 'could not get KMS configuration for "{id}"'
   means: encryptionKMSID of the StorageClass is not in the key store ConfigMap
   cure: Add an entry {id} to ConfigMap rook-ceph-csi-kms-config, or recreate the StorageClass with an ID that exists. Volumes that exist need the very store they were made with.
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'could not get KMS configuration for "vault-1" (have [kms-2])'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - says: 'configmap "rook-ceph-csi-kms-config" not found'
   means: encryption is turned on for the CSI driver, but its ConfigMap with the key stores is missing
   cure: 'Create ConfigMap rook-ceph-csi-kms-config in the namespace of the operator, even with an empty config.json "{}". If no volume is encrypted, turn encryption off instead (spec.encryption of the Driver; Rook 1.19 and earlier: CSI_ENABLE_ENCRYPTION "false").'
-  run: ['kubectl -n {operator_ns} get configmap']
   seen: 'MountVolume.SetUp failed for volume "rook-ceph-csi-kms-config" : configmap "rook-ceph-csi-kms-config" not found'
   source: https://github.com/rook/rook/issues/11454
 - says: 'request to vault failed'
@@ -602,7 +543,6 @@ messages:
 - says: 'failed connecting to Vault'
   means: the key store Vault cannot be reached from the CSI pod
   cure: 'Correct vaultAddress (VAULT_ADDR) in the key store ConfigMap and look whether Vault runs. Node plugins use the host network: give an address that hosts can resolve and reach.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'failed connecting to Vault: dial tcp: lookup vault.vault.svc on 192.0.2.53:53: no such host'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault.go
 
@@ -610,7 +550,7 @@ messages:
 - says: 'mount error: no mds'
   means: no MDS of the file system is active, or the mount uses a protocol that does not fit the monitor port
   cure: 'Bring the rook-ceph-mds pods back to Ready. If "ceph fs status" shows an active MDS, correct spec.csi.cephfs.kernelMountOptions of the CephCluster: port 3300 needs ms_mode=prefer-crc (or secure), port 6789 must have no ms_mode.'
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mds', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status', '# if an MDS is active, the monitors have port 3300, and no other options are set: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''']
+  run: ['# if an MDS is active, the monitors have port 3300, and no other options are set: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''']
   seen: 'mount error: no mds (Metadata Server) is up. The cluster might be laggy, or you may not be authorized'
   source: https://github.com/rook/rook/issues/15223
 - says: 'mount error 13 = Permission denied'
@@ -631,20 +571,18 @@ messages:
 - says: 'mount error 110 = Connection timed out'
   means: the kernel of this node gets no answer from the monitors or the MDS
   cure: 'Open ports 3300, 6789 and 6800-7568 from this node to monitors, MDS and OSDs, and look whether they run. If the message has port 3300 without ms_mode, set spec.csi.cephfs.kernelMountOptions: ms_mode=prefer-crc.'
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mds -o wide', '# if firewalld closes them: firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload  # on each host of Ceph, if it is on the host network']
+  run: ['# if firewalld closes them: firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload  # on each host of Ceph, if it is on the host network']
   seen: 'mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/issues/11521
 - says: 'mount error 110 ='
   if: ['Ceph health.checks.MDS_ALL_DOWN']
   means: 'no MDS of this file system is active, so nothing of it can be mounted'
   cure: 'Bring the rook-ceph-mds pods back to Ready: read why they restart or cannot be scheduled. The mount is repeated by itself.'
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mds', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status']
   seen: 'mount error 110 = Connection timed out'
   source: 'https://github.com/rook/rook/issues/11521'
 - says: 'mount error 22 = Invalid argument'
   means: the kernel of the node does not know a mount option, often ms_mode (kernel 5.11) or a mistyped one
   cure: Remove the wrong option from mountOptions of the StorageClass; volumes that exist keep it in spec.mountOptions of the PersistentVolume. For ms_mode install kernel 5.11 or later.
-  run: ['kubectl get nodes -o wide']
   seen: 'mount error 22 = Invalid argument'
   source: https://github.com/ceph/ceph-csi/issues/4213
 - says: 'mount error 16 = Device or resource busy'
@@ -655,13 +593,11 @@ messages:
 - says: 'mount error 2 = No such file or directory'
   means: the path or file system of the volume does not exist in Ceph
   cure: 'Compare rootPath and fsName of the PersistentVolume with "ceph fs ls" and "ceph fs subvolume ls". If the subvolume was deleted, restore the data from a backup into a new volume.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls']
   seen: 'mount error 2 = No such file or directory'
   source: https://github.com/rook/rook/issues/2800
 - says: 'subvolume group ''{group}'' does not exist'
   means: 'CephFS has no subvolume group {group}, in which the CSI driver puts its volumes'
   cure: 'Create a CephFilesystemSubVolumeGroup {group} for this file system, or look why the operator has not made it. Volumes that lay in a deleted group are gone with it.'
-  run: ['kubectl -n {ns} get cephfilesystemsubvolumegroup']
   seen: 'Error ENOENT: subvolume group ''csi'' does not exist'
   source: https://github.com/rook/rook/issues/6183
 - says: 'invalid value specified for ceph.dir.subvolume'
@@ -673,7 +609,6 @@ messages:
   unless: 'RGWWatcher'
   means: the ceph-fuse process of the volume died, mostly because the node plugin pod was restarted
   cure: 'Delete the application pods that use the volume on this node; they mount it again. Use the kernel client to avoid it: cephFsClientType kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true").'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io']
   seen: 'stat /var/lib/kubelet/pods/1111/volumes/kubernetes.io~csi/pvc-1/mount: transport endpoint is not connected'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/docs/ceph-mount-corruption.md
 
@@ -689,13 +624,11 @@ messages:
   in: [csi-, rook-ceph., ceph-csi]
   means: the memory limit of this CSI container is too small for the number of volumes
   cure: 'Raise the limit: resources of controllerPlugin or nodePlugin in the Driver, container plugin; in Rook 1.19 and earlier CSI_CEPHFS_PROVISIONER_RESOURCE, CSI_RBD_PROVISIONER_RESOURCE and the keys ending in PLUGIN_RESOURCE of ConfigMap rook-ceph-operator-config. The pods restart by themselves.'
-  run: ['kubectl -n {operator_ns} get pods']
   seen: 'csi-cephfsplugin terminated: OOMKilled (exit code 137)'
   source: https://github.com/rook/rook/issues/16962
 - says: 'Desired name already in use by a different CSI Driver'
   means: a CSIDriver of this name exists already and belongs to another installation, such as the ceph-csi Helm chart
   cure: Remove the other installation if nothing uses it. Otherwise give this Driver a name with a prefix, <namespace>.rbd.csi.ceph.com, and use that as provisioner of its StorageClasses. Delete a leftover CSIDriver only when no such driver runs; the operator recreates it.
-  run: ['kubectl get csidriver -o yaml', 'kubectl get drivers.csi.ceph.io -A']
   seen: 'Desired name already in use by a different CSI Driver {"controller": "driver", "Driver": {"name":"cephfs.csi.ceph.com"}}'
   source: https://github.com/ceph/ceph-csi-operator/issues/599
 - says: 'error looking up service account {where}/{account}: serviceaccount'
@@ -707,7 +640,6 @@ messages:
 - says: no matches for csiaddons.openshift.io/
   means: the CSI drivers run with the container csi-addons, but the CRDs of CSI-Addons are not installed
   cure: 'Set deployCsiAddons: false in the Driver resources (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "false" in ConfigMap rook-ceph-operator-config). If you want fencing or mirroring, install the CRDs and the controller of kubernetes-csi-addons instead. Volumes work meanwhile.'
-  run: ['kubectl get crd csiaddonsnodes.csiaddons.openshift.io', 'kubectl -n {operator_ns} get drivers.csi.ceph.io']
   seen: 'failed to create/update csiaddonsnode object: unable to retrieve the complete list of server APIs: csiaddons.openshift.io/v1alpha1: no matches for csiaddons.openshift.io/v1alpha1, Resource='
   source: https://github.com/rook/rook/issues/17662
 - says: 'no matches for csiaddons.openshift.io/v1alpha1'
@@ -716,39 +648,35 @@ messages:
   lasts: true
   means: 'the CSI drivers run with the container csi-addons, but the CRDs of CSI-Addons are not installed'
   cure: 'Set CSI_ENABLE_CSIADDONS to "false" in ConfigMap rook-ceph-operator-config; it can be switched on again when these CRDs are installed. Volumes work meanwhile.'
-  run: ['kubectl -n {operator_ns} get cm rook-ceph-operator-config -o yaml']
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS = false']
   seen: 'failed to create/update csiaddonsnode object: unable to retrieve the complete list of server APIs: csiaddons.openshift.io/v1alpha1: no matches for csiaddons.openshift.io/v1alpha1, Resource='
   source: 'https://github.com/rook/rook/issues/17662'
 - says: 'no matches for kind "{kind}" in version "csi.ceph.io/'
   means: the definitions (CRDs) of the CSI operator are missing or older than Rook expects
   cure: 'Apply csi-operator.yaml of your Rook release, or let the Helm chart rook-ceph install them (csi.installCsiOperator: true); then restart rook-ceph-operator.'
-  run: ['kubectl get crd -o name', 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml']
+  run: ['kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml']
   seen: 'no matches for kind "ClientProfile" in version "csi.ceph.io/v1"'
   source: https://github.com/rook/rook/issues/18094
 - says: 'Failed loading CephConnection'
   means: the ClientProfile names a CephConnection that does not exist
   cure: Restart rook-ceph-operator, which writes the CephConnection of each CephCluster once its monitors have quorum. For a ClientProfile of your own correct spec.cephConnectionRef.name.
-  run: ['kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', 'kubectl -n {operator_ns} get cephconnections.csi.ceph.io,clientprofiles.csi.ceph.io']
+  run: ['kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
   seen: 'Failed loading CephConnection {"controller": "clientprofile"}'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
 - says: 'image set config map'
   means: the ConfigMap with the CSI images, named by OperatorConfig or Driver, does not exist
   cure: 'Create ConfigMap rook-csi-operator-image-set-configmap: it is in operator.yaml of Rook 1.20, the chart rook-ceph makes it too. Or remove imageSet from the OperatorConfig to use the default images.'
-  run: ['kubectl -n {operator_ns} get configmap rook-csi-operator-image-set-configmap']
   seen: 'Unable to load operator config specified image set config map'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/driver_controller.go
 - says: 'deletion blocked by referencing ClientProfileReplication CRs'
   means: a ClientProfileReplication still names the ClientProfile
   cure: Delete the ClientProfileReplication objects first; the ClientProfile then goes by itself.
-  run: ['kubectl -n {operator_ns} get clientprofilereplications.csi.ceph.io']
   seen: 'deletion blocked by referencing ClientProfileReplication CRs'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
 - says: 'ConfigMap "{map}" in namespace "{where}" exists and cannot be imported into the current release'
   releases: 'rook >=1.20'
   means: 'ConfigMap {map} was made by the operator before the upgrade and does not belong to Helm'
   cure: Upgrade to the newest 1.19 release first, which marks these objects for Helm. Or save ConfigMap {map}, delete it, and run the Helm upgrade again, which writes it again.
-  run: ['kubectl -n {where} get configmap {map} -o yaml']
   seen: 'UPGRADE FAILED: ConfigMap "rook-csi-operator-image-set-configmap" in namespace "rook-ceph" exists and cannot be imported into the current release: invalid ownership metadata'
   source: https://github.com/rook/rook/issues/17696
 
@@ -756,47 +684,41 @@ messages:
 - says: 'driver name {prefix}.{family}.csi.ceph.com not found in the list of registered CSI drivers'
   means: the node plugin of this driver does not run on this node, mostly because of a taint that it does not tolerate, or it is not registered there
   cure: 'Add the taint of this node to CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config (from Rook 1.20: tolerations in the Driver resource), or remove the taint, if no node plugin pod runs there. If one runs, delete it, so that it registers again.'
-  run: ['kubectl -n {operator_ns} get pods --field-selector spec.nodeName={node}', '# if its node plugin runs there: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-{family}plugin,{prefix}.{family}.csi.ceph.com-nodeplugin)''', '# if none does, and the taint is not wanted: kubectl taint nodes {node} <key>-']
+  run: ['# if its node plugin runs there: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-{family}plugin,{prefix}.{family}.csi.ceph.com-nodeplugin)''', '# if none does, and the taint is not wanted: kubectl taint nodes {node} <key>-']
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/issues/8791
 - says: 'not found in the list of registered CSI drivers'
   unless: 'driver name {prefix}.{family}.csi.ceph.com not found'
   means: the node plugin of this driver does not run on this node, mostly because of a taint that it does not tolerate, or it is not registered there
   cure: 'Add the taint of this node to CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config (from Rook 1.20: tolerations in the Driver resource), or remove the taint, if no node plugin pod runs there. If one runs, delete it, so that it registers again.'
-  run: ['kubectl -n {operator_ns} get pods -o wide', 'kubectl get csinode -o custom-columns=NODE:.metadata.name,DRIVERS:.spec.drivers[*].name']
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/issues/8791
 - says: 'globalmount does not exist on node'
   means: the CSI driver looks for volumes in another directory than the kubelet of this node
   cure: 'Set the kubelet directory: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config; in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. It is /var/snap/microk8s/common/var/lib/kubelet on MicroK8s, /var/lib/k0s/kubelet on k0s.'
-  run: ['kubectl -n {operator_ns} get operatorconfigs.csi.ceph.io ceph-csi-operator-config -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = staging path /var/snap/microk8s/common/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount does not exist on node'
   source: https://github.com/rook/rook/issues/9432
 - says: 'CSINode {node_name} does not contain driver {driver}'
   means: 'the node plugin of the driver has not registered on node {node_name}'
   cure: 'Delete the node plugin pod on {node_name}, so that it registers again. If none runs there, add the missing toleration: CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config, from Rook 1.20 in the Driver resource.'
-  run: ['kubectl get csinode {node_name} -o yaml', 'kubectl -n {operator_ns} get pods -o wide']
   seen: 'CSINode worker-1 does not contain driver rook-ceph.rbd.csi.ceph.com'
   source: https://github.com/kubernetes-csi/external-attacher/blob/master/pkg/controller/csi_handler.go
 - says: 'Lost connection to unix:///csi/csi-provisioner.sock'
   in: [csi-provisioner]
   weak: true
   means: 'csi-provisioner 3.6.0 to 3.6.2 drops its idle connection to the driver after half an hour (a bug), or the driver container in the same pod ended'
-  cure: 'If the driver container has not restarted, take csi-provisioner v3.6.3 or later: set ROOK_CSI_PROVISIONER_IMAGE in ConfigMap rook-ceph-operator-config, or upgrade Rook to 1.13.3 or later. Otherwise look at the exit code and the previous log of csi-rbdplugin or csi-cephfsplugin.'
-  run: ['kubectl -n {operator_ns} get pods']
+  cure: 'If the driver container has not restarted, take csi-provisioner v3.6.3 or later: set ROOK_CSI_PROVISIONER_IMAGE in ConfigMap rook-ceph-operator-config, or upgrade Rook to 1.13.3 or later. Otherwise repair what ends csi-rbdplugin or csi-cephfsplugin.'
   seen: 'Lost connection to unix:///csi/csi-provisioner.sock.'
   source: https://github.com/rook/rook/issues/13475
 - says: 'Lost connection to unix:///csi/'
   weak: true
   means: the driver container in the same pod ended or stopped answering
-  cure: 'Look at the previous log and the exit code of the container csi-rbdplugin or csi-cephfsplugin: OOMKilled means that its memory limit must be raised. The side container restarts by itself.'
-  run: ['kubectl -n {operator_ns} get pods']
+  cure: 'Repair what ends the container csi-rbdplugin or csi-cephfsplugin: after OOMKilled raise its memory limit. The side container restarts by itself.'
   seen: 'Lost connection to unix:///csi/csi-provisioner.sock.'
   source: https://github.com/rook/rook/issues/13482
 - says: 'Registration process failed with error, restarting registration container'
   means: the kubelet refused to register the driver; the next words say why
   cure: 'Repair what the error names: mostly a kubelet directory that does not fit, or a CSINode that the kubelet may not write. Then delete the node plugin pod.'
-  run: ['kubectl get csinode']
   seen: '"Registration process failed with error, restarting registration container" err="plugin registration failed"'
   source: https://github.com/kubernetes-csi/node-driver-registrar/blob/master/cmd/csi-node-driver-registrar/main.go
 
@@ -805,20 +727,17 @@ messages:
   weak: true
   means: 'provisioner {driver} has not answered: its controller pod is not running, has no leader, or another name is meant'
   cure: 'Look whether the controller pods (csi-*plugin-provisioner or *-ctrlplugin) are Ready. If there are none for {driver}, the StorageClass names a driver that is not installed: its prefix must be the namespace of the operator.'
-  run: ['kubectl -n {operator_ns} get deploy', 'kubectl get csidriver']
   seen: 'waiting for a volume to be created, either by external provisioner "rook-ceph.rbd.csi.ceph.com" or manually by the system administrator'
   source: https://github.com/rook/rook/issues/4006
 - says: 'created either by the external provisioner ''{driver}'''
   weak: true
   means: 'provisioner {driver} has not answered: its controller pod is not running, has no leader, or another name is meant'
   cure: 'Look whether the controller pods (csi-*plugin-provisioner or *-ctrlplugin) are Ready. If there are none for {driver}, the StorageClass names a driver that is not installed: its prefix must be the namespace of the operator.'
-  run: ['kubectl -n {operator_ns} get deploy', 'kubectl get csidriver']
   seen: 'Waiting for a volume to be created either by the external provisioner ''rook-ceph.rbd.csi.ceph.com'' or manually by the system administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered.'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/volume/persistentvolume/pv_controller.go
 - says: 'storageClass "{class}" not found'
   means: 'StorageClass {class} of the claim does not exist'
   cure: 'Create StorageClass {class}, or delete the claim and create it with the name of one that exists.'
-  run: ['kubectl get storageclass']
   seen: 'storageClass "rook-ceph-block" not found'
   source: https://github.com/kubernetes-sigs/sig-storage-lib-external-provisioner/blob/master/controller/controller.go
 - says: 'claim Selector is not supported'
@@ -829,37 +748,31 @@ messages:
 - says: 'no topology key found on CSINode'
   means: topology is turned on for the driver, but its node plugin reports no zone for the node
   cure: 'Label the node with the keys in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS) and delete the node plugin pod there. Or turn topology off and restart the controller pods.'
-  run: ['kubectl get csinode -o yaml']
   seen: 'error generating accessibility requirements: no topology key found on CSINode worker-1'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go
 - says: 'missing domain labels {labels} on node "{node_name}"'
   means: 'node {node_name} lacks the labels that the driver uses as failure domains'
   cure: 'Label node {node_name} with them and delete the node plugin pod there, or remove the labels from topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS).'
-  run: ['kubectl get node {node_name} --show-labels']
   seen: 'missing domain labels [zone] on node "worker-1"'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/topology.go
 - says: 'none of the topology constrained pools matched requested topology'
   means: no pool in topologyConstrainedPools of the StorageClass lies in the zone of the pod
   cure: Recreate the StorageClass with a pool for this zone in topologyConstrainedPools, or let the pod run in a zone that has one.
-  run: ['kubectl get storageclass -o yaml']
   seen: 'none of the topology constrained pools matched requested topology constraints : pools ([]) requested topology ({})'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/topology.go
 - says: 'is still attached to node'
   means: the volume cannot be deleted while a node still has it attached
   cure: Delete the pod that uses it. If that node is gone for good, delete its VolumeAttachment after making sure that it no longer writes; the deletion is repeated by itself.
-  run: ['kubectl get volumeattachment']
   seen: 'persistentvolume pvc-1 is still attached to node worker-1'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'must have a status of Bound'
   means: the claim to copy from is not bound yet
   cure: 'Repair the source claim first: it is itself not bound. The copy is then made by itself.'
-  run: ['kubectl get pvc -A']
   seen: 'the PVC DataSource data-0 must have a status of Bound.  Got Pending'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'but does not have permission to do so'
   means: the new claim changes the mode (Block or Filesystem) of the snapshot it is made from
   cure: 'Use the volumeMode of the source. If the change is wanted, set the annotation snapshot.storage.kubernetes.io/allow-volume-mode-change: "true" on the VolumeSnapshotContent.'
-  run: ['kubectl get volumesnapshotcontent']
   seen: 'requested volume default/data modifies the mode of the source volume but does not have permission to do so.'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 
@@ -867,7 +780,6 @@ messages:
 - says: 'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
   means: the StorageClass does not allow larger volumes, or the volume was made by hand
   cure: 'Set allowVolumeExpansion: true in the StorageClass; this field can be changed in place. Then change the size of the claim again.'
-  run: ['kubectl get storageclass']
   seen: 'persistentvolumeclaims "data-0" is forbidden: only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
   source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/storage/persistentvolume/resize/admission.go
 - says: 'field can not be less than'
@@ -879,7 +791,6 @@ messages:
   weak: true
   means: the driver could not enlarge the volume; the words after it say why
   cure: Look at the reason at the end. Without a secret add csi.storage.k8s.io/controller-expand-secret-name and -namespace to the StorageClass (volumes that exist need spec.csi.controllerExpandSecretRef). With a timeout repair Ceph; it is tried again by itself.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph status']
   seen: 'resize volume "pvc-1" by resizer "rook-ceph.rbd.csi.ceph.com" failed: rpc error: code = Internal desc = provided secret is empty'
   source: https://github.com/kubernetes-csi/external-resizer/blob/master/pkg/controller/controller.go
 
@@ -887,19 +798,16 @@ messages:
 - says: 'image mirroring is not enabled'
   means: a VolumeReplication acts on an image whose pool has no mirroring
   cure: 'Set spec.mirroring.enabled: true and mode: image in the CephBlockPool, and make a CephRBDMirror.'
-  run: ['kubectl -n {ns} get cephblockpool,cephrbdmirror']
   seen: 'rpc error: code = InvalidArgument desc = image mirroring is not enabled'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/replication.go
 - says: 'awaiting initial resync due to split brain'
   means: both sites wrote to the volume, so this copy is being recreated from the other site
   cure: Wait until the resync is done; keep the volume primary at one site only. Copy data that exists only here before you let it be overwritten.
-  run: ['kubectl get volumereplication -A']
   seen: 'image needs to be recreated: awaiting initial resync due to split brain'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/mirror.go
 - says: 'lease "{lease}" for driver "{driver}" does not have a leader'
   means: 'no CSI-Addons container in the controller pods of {driver} leads'
   cure: 'Set deployCsiAddons: true in the Driver resource (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "true"), so that the controller pods of {driver} run the container csi-addons.'
-  run: ['kubectl -n {operator_ns} get pods']
   seen: 'lease "rook-ceph-rbd-csi-ceph-com-csi-addons" for driver "rook-ceph.rbd.csi.ceph.com" does not have a leader'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/connection/connection_pool.go
 - says: 'for driver "{driver}" does not have a leader'
@@ -908,27 +816,23 @@ messages:
   lasts: true
   means: 'CSI_ENABLE_CSIADDONS is off, so the CSI pods run without the container csi-addons'
   cure: 'Set CSI_ENABLE_CSIADDONS to "true" in ConfigMap rook-ceph-operator-config. The CSI pods then restart with that container.'
-  run: ['kubectl -n {operator_ns} get cm rook-ceph-operator-config -o yaml']
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS = true']
   seen: 'lease "rook-ceph-rbd-csi-ceph-com-csi-addons" for driver "rook-ceph.rbd.csi.ceph.com" does not have a leader'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/connection/connection_pool.go'
 - says: 'does not support NetworkFence'
   means: the CSI-Addons container that leads does not offer fencing
   cure: 'Turn on CSI-Addons for the RBD Driver (deployCsiAddons: true) and use the CSI-Addons release that fits your ceph-csi.'
-  run: ['kubectl get csiaddonsnode -A']
   seen: 'leading CSIAddonsNode "node-1" for driver "rook-ceph.rbd.csi.ceph.com" does not support NetworkFence'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/networkfence_controller.go
 - says: 'Failed to establish connection with sidecar'
   weak: true
   means: the CSI-Addons controller cannot reach the csi-addons container of a CSI pod
   cure: 'Look whether that CSI pod runs. If it does, let the controller reach ports 9070, 9071 and 9080 of the CSI pods: a NetworkPolicy or firewall blocks them, or the pod was replaced and the old CSIAddonsNode remains; delete that one.'
-  run: ['kubectl get csiaddonsnode -A']
   seen: 'Failed to establish connection with sidecar: context deadline exceeded'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
 - says: 'unable to find nodeID for pv'
   means: the job needs a volume that is mounted, and no node has it now
   cure: 'Start the pod that uses the claim and run the job again. With attachRequired: false there are no VolumeAttachments, and such jobs cannot work.'
-  run: ['kubectl get volumeattachment']
   seen: 'unable to find nodeID for pv: pvc-1'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/encryptionkeyrotationjob_controller.go
 
@@ -948,7 +852,6 @@ messages:
   weak: true
   means: Ceph does not know the subvolume of the claim, or does not answer
   cure: 'Look at "ceph fs subvolume ls <file system> --group_name csi". If it is missing, find out who removed it; if it is there, look at the health of mgr and MDS.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status']
   seen: 'failed to get subvolume info csi-vol-1 in fs cephfs with Error: an error (exit status 2)'
   source: https://github.com/rook/rook/issues/6183
 
@@ -956,20 +859,17 @@ messages:
 - says: 'failed to create export "{export}" in NFS-cluster'
   means: the NFS cluster of the StorageClass did not take the export
   cure: Switch on the mgr module nfs, and let nfsCluster of the StorageClass name a CephNFS that runs.
-  run: ['kubectl -n {ns} get cephnfs']
   seen: 'failed to create export "/0001-1" in NFS-cluster "my-nfs": rados: ret=-2'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/nfs/controller/volume.go
 - says: 'nfs: failed to mount'
   means: the node cannot mount the NFS export
   cure: 'Correct server in the StorageClass: an address of the CephNFS service that hosts can reach, not a name that only pods resolve. Install the NFS client tools on the node if the message says "bad option".'
-  run: ['kubectl -n {ns} get svc -l app=rook-ceph-nfs']
   seen: 'nfs: failed to mount "rook-ceph-nfs-my-nfs-a:/0001-1" to "/var/lib/kubelet/pods/1" : exit status 32 stderr: "mount.nfs: Connection timed out"'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/nfs/nodeserver/nodeserver.go
 - says: 'bind: address already in use'
   in: [csi-, rook-ceph., ceph-csi]
   means: another process on the node has the port of this CSI container, often a second CSI pod on the host network
   cure: 'Give the drivers different ports: metricsPort in spec.liveness of each Driver, or turn liveness off. For port 9070 set controllerPlugin.hostNetwork: false, or in Rook 1.19 and earlier another CSIADDONS_PORT. Remove the old csi-* DaemonSets if both layouts run.'
-  run: ['kubectl -n {operator_ns} get daemonset,deploy']
   seen: 'failed to listen on address 192.0.2.11:9081: listen tcp 192.0.2.11:9081: bind: address already in use'
   source: https://github.com/rook/rook/issues/16473
 - says: 'context deadline exceeded'
@@ -977,7 +877,6 @@ messages:
   weak: true
   means: 'Ceph did not answer the CSI driver in time: monitors or OSDs out of reach, or data not available'
   cure: 'Look at the health of Ceph first: inactive placement groups block every request. If it is healthy, the way from the CSI pod to monitors (3300, 6789) and OSDs (6800-7568) is blocked.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph status']
   seen: 'rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: https://github.com/ceph/ceph-csi/issues/2104
 
@@ -1002,75 +901,64 @@ messages:
   lasts: true
   means: 'the mount options of the volume have discard, which is for disks; CephFS does not know it'
   cure: 'Remove discard from spec.mountOptions of the PersistentVolume and from mountOptions of its StorageClass, which must be made again for that. ceph-csi passes these options on since release 3.9.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,DRIVER:.spec.csi.driver,OPTIONS:.spec.mountOptions']
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.90.103:6789:/volumes/csi/csi-vol-1/2 /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/3/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-4,mds_namespace=myfs,discard,_netdev] stderr: mount error 22 = Invalid argument'
   source: https://github.com/rook/rook/issues/12843
 - says: 'mount args: [-t ceph {...},debug,'
   lasts: true
   means: 'the mount options of the volume have debug, which the CephFS client of the kernel does not know'
   cure: 'Remove debug from spec.mountOptions of the PersistentVolume and from mountOptions of its StorageClass, which must be made again for that. ceph-csi passes these options on since release 3.9.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,DRIVER:.spec.csi.driver,OPTIONS:.spec.mountOptions']
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 192.0.2.5:6789:/volumes/csi/csi-vol-1/2 /var/lib/kubelet/plugins/kubernetes.io/csi/cephfs.csi.ceph.com/3/globalmount -o name=admin,secretfile=/tmp/csi/keys/keyfile-4,mds_namespace=cephfs,debug,_netdev] stderr: mount error 22 = Invalid argument'
   source: https://github.com/ceph/ceph-csi/issues/4213
 - says: 'mount error 5 = Input/output error'
   means: 'the MDS of the file system does not answer: it crashed, is overloaded or still starts'
   cure: 'Bring the rook-ceph-mds pods back to Ready, so that "ceph fs status" shows an active MDS. If it does, open the ports 6800-7568 from this node to the MDS.'
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mds -o wide', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status']
   seen: 'mount error 5 = Input/output error'
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/troubleshooting.rst
 - says: 'mount error 5 ='
   if: ['Ceph health.checks.MDS_ALL_DOWN']
   means: 'no MDS of this file system is active, so nothing of it can be mounted'
   cure: 'Bring the rook-ceph-mds pods back to Ready: read why they restart or cannot be scheduled. The mount is repeated by itself.'
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mds', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status']
   seen: 'mount error 5 = Input/output error'
   source: 'https://github.com/ceph/ceph/blob/main/doc/cephfs/troubleshooting.rst'
 - says: 'globalmount: permission denied'
   lasts: true
   means: 'the CephFS mount on this node is dead: after a long break of the network Ceph evicted the client of the node'
   cure: 'Scale down all pods on this node that use the volume, so that it is unmounted, then start them again. If the mount stays, drain and reboot the node. Look for the cause in the network between this node and the MDS.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls']
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : rpc error: code = Internal desc = stat /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount: permission denied'
   source: https://github.com/ceph/ceph-csi/blob/devel/docs/ceph-mount-corruption.md
 - says: 'kubernetes.io~csi/{volume}/mount: permission denied'
   lasts: true
   means: 'the CephFS mount of {volume} on this node is dead: after a long break of the network Ceph evicted the client of the node'
   cure: 'Scale down all pods on this node that use the volume, so that it is unmounted, then start them again. If the mount stays, drain and reboot the node. Look for the cause in the network between this node and the MDS.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls']
   seen: 'corrupted mount detected in "/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount": stat /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: permission denied'
   source: https://github.com/rook/rook/issues/13818
 - says: 'globalmount: input/output error'
   lasts: true
   means: 'the disk of the volume broke off on this node: Ceph was out of reach for too long, or has blocked the address of the node'
   cure: 'Bring Ceph to health and the network of this node in order first. Then delete all pods on this node that use the volume, so that it is unmapped and mapped anew; if that hangs, drain and reboot the node. The data in Ceph is whole.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph status', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : stat /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount: input/output error'
   source: https://github.com/ceph/ceph-csi/issues/568
 - says: 'health-check has not responded for {seconds} seconds'
   means: 'the mount of a volume on this node hangs: Ceph does not answer it, or closed the session of the node'
   cure: 'Look at the health of Ceph and at the network of this node first. If both are well, scale down the pods on this node that use the volume, so that it is mounted anew; if they do not end, drain and reboot the node.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph status']
   seen: 'GRPC response: {"volume_condition":{"abnormal":true,"message":"health-check has not responded for 114.585046 seconds"}}'
   source: https://github.com/rook/rook/issues/13818
 - says: 'Device or resource busy while opening /dev/rbd'
   lasts: true
   means: 'the kernel of this node forbids to write to a disk that is mounted (CONFIG_BLK_DEV_WRITE_MOUNTED=n), so the file system cannot grow'
   cure: 'Boot the node with the kernel parameter bdev_allow_write_mounted=1, or with a kernel that allows it. Until then the pod can run on another node, or with the image of ceph-csi 3.14. The data is whole; do not format anything.'
-  run: ['kubectl get nodes -o wide']
   seen: 'resize of device /dev/rbd2 failed: exit status 1. resize2fs output: resize2fs 1.46.5 (30-Dec-2021) open: Device or resource busy while opening /dev/rbd2'
   source: https://github.com/rook/rook/issues/16367
 - says: 'mapping succeeded but {device} is not accessible, is host /dev mounted'
   lasts: true
   means: 'the image was mapped, but {device} does not show up in /dev of the node plugin: the node is itself a container (kind, k3d, LXC), or the /dev of the host is not mounted in the pod'
   cure: 'Run the node on the host or as a virtual machine. For a test in kind or k3d mount a devtmpfs on /dev of the node container. On a real node it can happen once, as the device comes late, and goes by itself.'
-  run: ['kubectl get nodes -o wide']
   seen: 'rbd: mapping succeeded but /dev/rbd0 is not accessible, is host /dev mounted? rbd: map failed: (22) Invalid argument'
   source: https://github.com/ceph/ceph/blob/main/src/krbd.cc
 - says: 'rbd: map failed: (12) Cannot allocate memory'
   weak: true
   means: 'the kernel of this node cannot use the key of the CSI user, which has mostly the newer type aes256k'
   cure: 'Install kernel 7.0 or later on all nodes. Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher.'
-  run: ['kubectl get nodes -o wide', 'kubectl -n {ns} get cephcluster -o jsonpath=''{.items[*].spec.security.cephx}''']
   seen: 'rbd: sysfs write failed rbd: map failed: (12) Cannot allocate memory'
   source: https://github.com/ceph/ceph-csi/pull/6487
 
@@ -1079,48 +967,42 @@ messages:
   lasts: true
   means: 'this release of ceph-csi cannot read the key of its Ceph user: the key has the newer type aes256k, or was not copied whole'
   cure: 'For keys of type aes256k use ceph-csi 3.17.1 or later (Rook 1.20.7) and kernel 7.0 on all nodes. Otherwise set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. A secret of your own needs exactly what "ceph auth get-key" prints.'
-  run: ['kubectl -n {ns} get cephcluster -o jsonpath=''{.items[*].spec.security.cephx}''', 'kubectl -n {operator_ns} get pods -o custom-columns=NAME:.metadata.name,IMAGES:.spec.containers[*].image']
   seen: 'rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-22, Invalid argument'
   source: https://github.com/ceph/ceph-csi/issues/6493
 - says: 'Failed to open key file'
   lasts: true
   means: 'this release of ceph-csi hands the passphrase to cryptsetup in a way that does not work on this node, as on Talos 1.9'
   cure: 'Upgrade to ceph-csi 3.14.2 or later, which Rook 1.18 has. The volume and its key are whole.'
-  run: ['kubectl -n {operator_ns} get pods -o custom-columns=NAME:.metadata.name,IMAGES:.spec.containers[*].image']
   seen: 'an error (exit status 1) occurred while running cryptsetup args: [luksOpen /dev/rbd5 luks-rbd-1 --disable-keyring -d /dev/stdin] Failed to open key file.'
   source: https://github.com/ceph/ceph-csi/issues/5306
 - says: 'No key available with this passphrase'
   lasts: true
   means: 'the disk is encrypted with another passphrase than the one that the secret or the key store holds now'
   cure: 'Bring the old passphrase back: encryptionPassphrase of the CSI secret, or the entry of this volume in the key store, from a backup. Never format the volume and never delete its key; without it the data is lost.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'failed to open device /dev/rbd0: No key available with this passphrase.'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/cryptsetup.go
 - says: 'found mounted with unexpected encryption status'
   means: 'the image lacks the note that it is encrypted, because the provisioner was stopped while it made the volume'
   cure: 'If the claim is new and nothing was written to it, delete it and make it again. ceph-csi 3.7.2 and later repair this by themselves. Do not delete a claim that was in use.'
-  run: ['kubectl get pvc -A']
   seen: 'rbd image replicapool/csi-vol-1 found mounted with unexpected encryption status ""'
   source: https://github.com/ceph/ceph-csi/issues/3402
 - says: 'cannot create encrypted volume from unencrypted volume'
   lasts: true
   means: 'the new claim is for a StorageClass with encryption, but its source is not encrypted'
   cure: 'Clone or restore with a StorageClass without encryption, then copy the files into a new encrypted volume with a pod that mounts both.'
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,ENCRYPTED:.parameters.encrypted']
   seen: 'rpc error: code = InvalidArgument desc = cannot clone from volume replicapool/csi-vol-1: cannot create encrypted volume from unencrypted volume "replicapool/csi-vol-1"'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/rbd_util.go
 - says: 'cannot create unencrypted volume from encrypted volume'
   lasts: true
   means: 'the source of the new claim is encrypted, but its StorageClass is without encryption'
   cure: 'Name a StorageClass with encrypted: "true" and the same encryptionKMSID as that of the source in the new claim.'
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,ENCRYPTED:.parameters.encrypted,KMS:.parameters.encryptionKMSID']
   seen: 'rpc error: code = InvalidArgument desc = cannot restore from snapshot replicapool/csi-snap-1: cannot create unencrypted volume from encrypted volume "replicapool/csi-vol-1"'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/rbd_util.go
 - says: 'service account name not authorized'
   lasts: true
   means: 'the role in Vault does not allow the ServiceAccount that asks for the key'
   cure: 'Add the ServiceAccounts of the CSI pods, or of the OSDs if those ask, to bound_service_account_names of the role in Vault. They have other names since Rook 1.20.'
-  run: ['# in Vault, with the accounts that it has now and the new ones: vault write auth/kubernetes/role/<role> bound_service_account_names=<accounts>', 'kubectl -n {operator_ns} get pods -o custom-columns=NAME:.metadata.name,ACCOUNT:.spec.serviceAccountName']
+  run: ['# in Vault, with the accounts that it has now and the new ones: vault write auth/kubernetes/role/<role> bound_service_account_names=<accounts>']
   seen: 'failed connecting to Vault: Error making API request. URL: PUT https://vault.example.com:8200/v1/auth/kubernetes/login Code: 403. Errors: * service account name not authorized'
   source: https://github.com/hashicorp/vault-plugin-auth-kubernetes/blob/main/path_login.go
 - says: 'access denied to Ceph MGR-based rbd commands'
@@ -1132,14 +1014,13 @@ messages:
 - says: 'rbd: ret=-39, Directory not empty'
   means: 'the image still has snapshots, and could not be given to the mgr to be deleted in the background'
   cure: 'If the log of the provisioner says "access denied to Ceph MGR-based rbd commands", give its Ceph user mgr "allow rw". Otherwise look with "rbd snap ls" for snapshots that were made by hand, and delete those that nobody needs.'
-  run: ['kubectl get volumesnapshotcontent', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth ls']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth ls']
   seen: 'volume deletion failed: rpc error: code = Internal desc = rbd: ret=-39, Directory not empty'
   source: https://github.com/ceph/ceph-csi/issues/5132
 - says: 'rados: ret=-18, Invalid cross-device link'
   lasts: true
   means: 'the subvolume group has a quota, and CephFS does not move a deleted subvolume over the border of a quota'
   cure: 'Take the quota off the subvolume group: remove spec.quota of the CephFilesystemSubVolumeGroup, or "ceph fs subvolumegroup resize <file system> <group> inf". The deletion is repeated by itself.'
-  run: ['kubectl -n {ns} get cephfilesystemsubvolumegroups -o yaml']
   seen: 'rpc error: code = Internal desc = rados: ret=-18, Invalid cross-device link: "error in rename /volumes/csi/csi-vol-1 to /volumes/_deleting/2"'
   source: https://github.com/ceph/ceph-csi/issues/3654
 - says: 'rados: ret=-95, Operation not supported'
@@ -1148,35 +1029,30 @@ messages:
   lasts: true
   means: 'parameter pool of the StorageClass names an erasure coded pool, which cannot hold the names and heads of images'
   cure: 'Recreate the StorageClass with a replicated pool in parameter pool, and the erasure coded one in dataPool.'
-  run: ['kubectl -n {ns} get cephblockpool', 'kubectl get storageclass -o custom-columns=NAME:.metadata.name,POOL:.parameters.pool,DATA:.parameters.dataPool']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = rados: ret=-95, Operation not supported'
   source: https://github.com/rook/rook/issues/7188
 - says: 'failed to create rbd image: rbd: ret=-95, Operation not supported'
   lasts: true
   means: 'parameter pool of the StorageClass names an erasure coded pool, which cannot hold the head of an image'
   cure: 'Recreate the StorageClass with a replicated pool in parameter pool, and the erasure coded one in dataPool.'
-  run: ['kubectl -n {ns} get cephblockpool', 'kubectl get storageclass -o custom-columns=NAME:.metadata.name,POOL:.parameters.pool,DATA:.parameters.dataPool']
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-95, Operation not supported'
   source: https://github.com/rook/rook/issues/1500
 - says: 'failed to create rbd image: rbd: ret=-22, Invalid argument'
   lasts: true
   means: 'Ceph refuses the image with these options, mostly because the erasure coded pool in dataPool does not allow overwrites'
   cure: 'Allow overwrites for the erasure coded pool of the StorageClass ("ceph osd pool set <pool> allow_ec_overwrites true"). If it has no dataPool, look at imageFeatures, stripeUnit and objectSize.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool ls detail', 'kubectl get storageclass -o yaml']
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-22, Invalid argument'
   source: https://github.com/rook/rook/issues/1500
 - says: 'objectSize {size} is not power of 2'
   lasts: true
   means: 'objectSize of the StorageClass is {size}, but Ceph wants a power of two'
   cure: 'Make the StorageClass again with an objectSize such as 4194304 (4 MiB, as without the parameter).'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = objectSize 5000000 is not power of 2'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go
 - says: 'topology based provisioning is not supported for CephFS'
   lasts: true
   means: 'the StorageClass of CephFS has topologyConstrainedPools, which only RBD knows'
   cure: 'Make the StorageClass again without topologyConstrainedPools and with volumeBindingMode: Immediate.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = topology based provisioning is not supported for CephFS backed volumes'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go
 
@@ -1185,7 +1061,6 @@ messages:
   lasts: true
   means: 'the definitions (CRDs) of VolumeGroupSnapshots are missing or too old, and the container csi-snapshotter takes no snapshots at all until it finds them'
   cure: 'Install the three CRDs groupsnapshot.storage.k8s.io of external-snapshotter 8.4.0 or later, which serve v1beta2. Delete VolumeGroupSnapshots of an alpha release first, if there are any. Or go back to the image csi-snapshotter:v8.2.1 and restart ceph-csi-controller-manager.'
-  run: ['kubectl get crd volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io -o jsonpath=''{.spec.versions[*].name}''']
   seen: '"Failed to watch" err="failed to list *v1beta2.VolumeGroupSnapshotContent: the server could not find the requested resource (get volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io)" logger="UnhandledError"'
   source: https://github.com/rook/rook/issues/17043
 - says: 'could not find the requested resource (get volumesnapshot{kind}.snapshot.storage.k8s.io)'
@@ -1204,40 +1079,34 @@ messages:
 - says: 'failed to take snapshot {snapshot} without a snapshot class'
   means: 'the VolumeSnapshot names no VolumeSnapshotClass, and no default was found'
   cure: 'Make the VolumeSnapshot again with spec.volumeSnapshotClassName, or give the class of this driver the annotation snapshot.storage.kubernetes.io/is-default-class: "true".'
-  run: ['kubectl get volumesnapshotclass']
   seen: 'Failed to create snapshot content with error failed to take snapshot nightly without a snapshot class'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'is not yet bound to a PV, will not attempt to take a'
   means: 'the claim to take a snapshot of has no volume yet'
-  cure: 'Look at the events of the claim: they name the reason why it waits. The snapshot is tried again by itself.'
-  run: ['kubectl get pvc -A']
+  cure: Repair what keeps the claim from being bound. The snapshot is tried again by itself.
   seen: 'Failed to create snapshot content with error the PVC data is not yet bound to a PV, will not attempt to take a snapshot'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'snapshotting non-CSI volumes is not supported'
   lasts: true
   means: 'the volume was not made by a CSI driver, and only those can take snapshots'
   cure: 'Copy the files into a new volume of a CSI StorageClass, and take snapshots of that.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,CLAIM:.spec.claimRef.name,DRIVER:.spec.csi.driver']
   seen: 'snapshotting non-CSI volumes is not supported, snapshot:default/nightly'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'VolumeSnapshotContent [{content}] is bound to a different snapshot'
   lasts: true
   means: 'VolumeSnapshotContent {content} belongs to another VolumeSnapshot'
   cure: 'Make a VolumeSnapshotContent of its own for this snapshot, with the same snapshotHandle, deletionPolicy: Retain, and spec.volumeSnapshotRef set to the name and namespace of this VolumeSnapshot.'
-  run: ['kubectl get volumesnapshotcontent {content} -o yaml']
   seen: 'VolumeSnapshotContent [snapcontent-1] is bound to a different snapshot'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'VolumeSnapshotContent is missing'
   lasts: true
   means: 'the VolumeSnapshotContent of this snapshot was deleted, so Kubernetes no longer knows which snapshot in Ceph it is'
   cure: 'If you have its old snapshotHandle from a backup and the snapshot is still in Ceph, make a new VolumeSnapshotContent with it and deletionPolicy: Retain. Otherwise take a new snapshot, then delete this VolumeSnapshot.'
-  run: ['kubectl get volumesnapshotcontent']
   seen: 'VolumeSnapshotContent is missing'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'Snapshot is being used to restore a PVC'
   means: 'a volume is still being made from this snapshot, so its deletion waits'
-  cure: 'Wait until the new claim is Bound; the deletion then goes on by itself. If the claim hangs, look at its events, or delete it if nobody needs it.'
-  run: ['kubectl get pvc -A']
+  cure: Wait until the new claim is Bound; the deletion then goes on by itself. If the claim hangs, repair what keeps it Pending, or delete it if nobody needs it.
   seen: 'Snapshot is being used to restore a PVC'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 
@@ -1246,92 +1115,78 @@ messages:
   lasts: true
   means: 'the operator of the CSI drivers does not watch the namespace in which this object lies'
   cure: 'Set the variable WATCH_NAMESPACE of the Deployment ceph-csi-controller-manager to the namespace of the Driver resources. With the chart rook-ceph it is ceph-csi-operator.controllerManager.manager.env.watchNamespace.'
-  run: ['kubectl get drivers.csi.ceph.io -A', 'kubectl -n {operator_ns} get deploy ceph-csi-controller-manager -o yaml']
   seen: '"error": "unable to get: rook-ceph-system/rook-ceph-system.rbd.csi.ceph.com because of unknown namespace for the cache"'
   source: https://github.com/rook/rook/issues/17091
 - says: 'WATCH_NAMESPACE must be set'
   means: 'the operator of the CSI drivers was not told which namespaces to watch'
   cure: 'Set the variable WATCH_NAMESPACE of its Deployment to the namespace of the Driver resources, or apply csi-operator.yaml of your Rook release again.'
-  run: ['kubectl -n {operator_ns} get deploy ceph-csi-controller-manager -o yaml']
   seen: 'unable to get WatchNamespace error WATCH_NAMESPACE must be set'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/cmd/main.go
 - says: 'missing .spec.cephConnectionRef.name'
   means: 'the ClientProfile does not say which CephConnection it uses'
   cure: 'Set spec.cephConnectionRef.name of the ClientProfile to a CephConnection in the same namespace. If Rook made the ClientProfile, restart rook-ceph-operator, which writes it again.'
-  run: ['kubectl -n {operator_ns} get clientprofiles.csi.ceph.io,cephconnections.csi.ceph.io']
   seen: 'Invalid ClientProfile, missing .spec.cephConnectionRef.name'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
 - says: 'topology labels from selected node {...}does not match topology keys from CSINode'
   means: 'the labels of the node were changed after the CSI driver had registered there, so its zone is not known'
   cure: 'Put the labels back that the driver uses as failure domains, or restart the node plugin pod on this node, so that it registers with the new ones.'
-  run: ['kubectl get csinode -o yaml', 'kubectl get nodes --show-labels']
   seen: 'error generating accessibility requirements: topology labels from selected node map[topology.rook-ceph.rbd.csi.ceph.com/zone:a] does not match topology keys from CSINode [topology.rook-ceph.rbd.csi.ceph.com/rack]'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go
 - says: 'error generating accessibility requirements: no available topology found'
   means: 'topology is turned on for the driver, but no node says in which zone it is'
   cure: 'Label the nodes with the failure domains that the driver uses, then restart its node plugin pods, which register the zones. Or turn topology off for the driver.'
-  run: ['kubectl get csinode -o yaml']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error generating accessibility requirements: no available topology found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go
 - says: 'must have the same volume mode for cloning'
   lasts: true
   means: 'the new claim and the claim that it copies have different modes (Block and Filesystem)'
   cure: 'Make the new claim again with the volumeMode of its source.'
-  run: ['kubectl get pvc -A -o custom-columns=NS:.metadata.namespace,NAME:.metadata.name,MODE:.spec.volumeMode']
   seen: 'the source PVC and destination PVCs must have the same volume mode for cloning.  Source is Block, but new PVC requested Filesystem'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'secrets specified, Both must be specified'
   lasts: true
   means: 'the StorageClass gives only the name or only the namespace of a CSI secret'
   cure: 'Make the StorageClass again with both parameters of the pair, csi.storage.k8s.io/...-secret-name and ...-secret-namespace.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'failed to get name and namespace template from params: either name and namespace for Provisioner secrets specified, Both must be specified'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'found unknown parameter key "{key}" with reserved namespace csi.storage.k8s.io/'
   lasts: true
   means: 'the StorageClass has the parameter {key}, which no sidecar knows: it is mistyped'
   cure: 'Make the StorageClass again and correct the name of the parameter. Rook''s examples in deploy/examples/csi have all that are needed.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'failed to strip CSI Parameters of prefixed keys: found unknown parameter key "csi.storage.k8s.io/fs-type" with reserved namespace csi.storage.k8s.io/'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'waiting for an external controller to'
   weak: true
   means: 'the csi-resizer of the driver has not enlarged the volume yet'
-  cure: 'Wait a minute: every claim that grows gets this message. If it stays, look at the log of the container csi-resizer in the controller pods of the driver.'
-  run: ['kubectl -n {operator_ns} get pods']
+  cure: 'Wait a minute: every claim that grows gets this message. If it stays, bring the container csi-resizer in the controller pods of the driver to run, or restart it.'
   seen: 'waiting for an external controller to expand this PVC'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/volume/expand/expand_controller.go
 - says: 'Waiting for user to (re-)start a pod to finish file system resize'
   weak: true
   means: 'the image has grown, and its file system follows as soon as a pod mounts the volume'
   cure: 'Start a pod that uses the claim. If one runs already and nothing changes for minutes, delete the pod, so that the volume is mounted anew.'
-  run: ['kubectl -n {object_ns} describe pvc {object}']
   seen: 'Waiting for user to (re-)start a pod to finish file system resize of volume on node.'
   source: https://github.com/kubernetes-csi/external-resizer/blob/master/pkg/controller/controller.go
 - says: 'missing authorization token'
   means: 'the container csi-addons wants a token from its controller, which sends none: only one of them runs with --enable-auth'
   cure: 'Run the csi-addons controller and the csi-addons containers of the drivers in releases that belong together, with the same value of --enable-auth; both have it on by default.'
-  run: ['kubectl get csiaddonsnodes.csiaddons.openshift.io -A']
   seen: 'rpc error: code = Unauthenticated desc = missing authorization token'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/kubernetes/token/grpc.go
 - says: 'interval specified without d, h, m suffix'
   lasts: true
   means: 'schedulingInterval of the VolumeReplicationClass has no unit'
   cure: 'Make the VolumeReplicationClass again with a schedulingInterval such as 5m, 1h or 1d.'
-  run: ['kubectl get volumereplicationclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = interval specified without d, h, m suffix'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/replication.go
 - says: 'Get a newer version of e2fsck'
   lasts: true
   means: 'the file system of this volume was made by a newer mkfs.ext4 than the CSI plugin of this node has, so it cannot be checked or grown here'
   cure: 'Bring the CSI plugins of all nodes to the newest release that wrote volumes here; do not go back to an older one. The data is whole. To stay with the older plugin, take the feature that the line above names away with tune2fs of the newer release while the volume is not mounted.'
-  run: ['kubectl -n {operator_ns} get ds -o wide']
   seen: '/dev/rbd0 has unsupported feature(s): FEATURE_C12  e2fsck: Get a newer version of e2fsck!'
   source: http://e2fsprogs.sourceforge.net
 - says: 'staging path {path} for volume {volume} is not a mountpoint'
   means: 'the node forgot the first mount of this CephFS volume, mostly because ceph-fuse ended with the pod of the node plugin or somebody unmounted it'
   cure: 'Delete all pods on {node} that use this volume and wait until they are gone: the kubelet then mounts it from the beginning. If other pods keep it in use there, drain the node.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : rpc error: code = Internal desc = staging path /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/0a1b/globalmount for volume 0001-0009-rook-ceph-0000000000000001-aa is not a mountpoint'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/nodeserver.go
 - says: 'umount: {path}: target is busy'
@@ -1343,43 +1198,38 @@ messages:
 - says: 'csi.sock: connect:'
   weak: true
   means: 'the CSI plugin does not answer on this node, since its main container is down or was just started again'
-  cure: 'Look at the pods of the CSI plugin on {node} and at the last log of their main container before the crash. The mount is tried again by itself once the plugin runs.'
-  run: ['kubectl -n {operator_ns} get pods -o wide --field-selector spec.nodeName={node}']
+  cure: 'Bring the main container of the CSI plugin on {node} back to run. The mount is tried again by itself once it does.'
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix /var/lib/kubelet/plugins/rook-ceph.rbd.csi.ceph.com/csi.sock: connect: connection refused"'
   source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-csi-common-issues.md
 - says: 'possible ms_mode mismatch'
   lasts: true
   means: 'the kernel of the node and the monitors do not agree how to talk: mapOptions of the StorageClass ask for another ms_mode than the monitors offer at the address in use'
   cure: 'If the monitors speak only msgr2 (requireMsgr2 or encryption in spec.network of the CephCluster), set mapOptions: "krbd:ms_mode=prefer-crc" (with encryption ms_mode=secure) in the StorageClass; the kernel must be 5.11 or newer. If they listen on port 6789 only, take ms_mode out. A StorageClass cannot be changed, so delete it and make it again; volumes that exist keep the old options.'
-  run: ['kubectl get sc -o yaml | grep -n -i mapoptions', 'kubectl -n {ns} get cephcluster {cluster} -o jsonpath=''{.spec.network}''']
   seen: 'rpc error: code = Internal desc = rbd: map failed with error an error (exit status 22) and stderror rbd: failed to get mon address (possible ms_mode mismatch) occurred while running rbd args'
   source: https://github.com/ceph/ceph/blob/main/src/krbd.cc
 - says: 'unknown unit ''i'''
   lasts: true
   means: 'maxLogSize of the CSI logs has a unit that logrotate does not know, so the logs grow without end'
   cure: 'Write it with a single letter, such as 500M instead of 500Mi, in spec.log.rotation.maxLogSize of the Driver or in the OperatorConfig.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml | grep -n maxLogSize']
   seen: 'error: found error in /csi-logs/*.log , skipping /logrotate-config/csi:8 unknown unit ''i'''
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 - says: 'access denied by server while mounting {export}'
   lasts: true
   means: 'the NFS server has no export {export} for the address of this node'
   cure: 'Compare the path with "ceph nfs export ls", and its clients and access type with "ceph nfs export info". If the export is missing after a restart of the server, make it again with the same pseudo path; the data is not touched.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export ls NAME --detailed']
+  run: ['# with the name of the CephNFS: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export ls <nfs cluster> --detailed']
   seen: 'mount.nfs: access denied by server while mounting rook-ceph-nfs-my-nfs-a:/0001-0009-rook-ceph-0000000000000001-aa'
   source: https://linux-nfs.org/
 - says: 'rpc.statd is not running but is required for remote locking'
   lasts: true
   means: 'the volume is mounted by NFS version 3, which needs a service that the node does not run'
   cure: 'Add nfsvers=4.1 to mountOptions of the StorageClass or PersistentVolume; the NFS server of Ceph speaks only version 4. For another server start rpc-statd on the nodes, or add nolock.'
-  run: ['kubectl get sc,pv -o yaml | grep -n -A4 mountOptions']
   seen: 'mount.nfs: rpc.statd is not running but is required for remote locking.'
   source: https://linux-nfs.org/
 - says: 'requested NFS version or transport protocol is not supported'
   lasts: true
   means: 'the NFS server does not speak the version that the mount asks for, or no server listens at that address'
   cure: 'Use nfsvers=4.1 in mountOptions for the NFS server of Ceph. If it is set already, see that the pods of the CephNFS run and that its Service has endpoints.'
-  run: ['kubectl -n {ns} get pods,endpointslices -l app=rook-ceph-nfs']
   seen: 'mount.nfs: requested NFS version or transport protocol is not supported'
   source: https://linux-nfs.org/
 - says: 'unknown filesystem type ''{type}'''
@@ -1392,14 +1242,13 @@ messages:
 - says: 'can''t read superblock on {device}'
   means: 'the beginning of the volume cannot be read: Ceph does not answer for it, or its file system was never made or is damaged'
   cure: 'Look at "ceph health detail" first: with inactive PGs or full OSDs mend those, and the mount works again. Only if Ceph is well, check the file system with fsck while no pod uses the volume, on a snapshot or clone of it.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail', 'dmesg -T | tail -30  # on {node}']
+  run: ['dmesg -T | tail -30  # on {node}']
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/0a1b/globalmount: can''t read superblock on /dev/rbd0.'
   source: https://www.kernel.org/pub/linux/utils/util-linux/
 - says: 'can''t read superblock on'
   if: ['Ceph health.checks.PG_AVAILABILITY']
   means: 'placement groups of Ceph are inactive, so the beginning of the volume cannot be read'
   cure: 'Bring the OSDs back that hold the inactive placement groups; the request is repeated by itself.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail', 'kubectl -n {ns} get pods -l app=rook-ceph-osd']
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/0a1b/globalmount: can''t read superblock on /dev/rbd0.'
   source: 'https://www.kernel.org/pub/linux/utils/util-linux/'
 - says: '{device} is apparently in use by the system'
@@ -1420,7 +1269,6 @@ messages:
   lasts: true
   means: 'the file system of the volume must be checked before it can grow, since it was not cleanly taken off'
   cure: 'Stop the pods that use the volume, map it on one node and run the command of the message on it; then start them again. Take a snapshot before.'
-  run: ['kubectl -n {object_ns} get pods -o wide']
   seen: 'resize2fs 1.47.0 (5-Feb-2023) Please run ''e2fsck -f /dev/rbd0'' first.'
   source: http://e2fsprogs.sourceforge.net
 - says: 'cannot watch resource "volumesnapshots"'
@@ -1428,14 +1276,12 @@ messages:
   lasts: true
   means: 'the ClusterRole of the CephFS or NFS controller, as ceph-csi-operator 1.0.4 and older bring it, lacks the right to watch snapshots'
   cure: 'Volumes are made all the same, only the log fills up. Add the verb watch for volumesnapshots to the ClusterRole that the message names, or upgrade the operator or the chart ceph-csi-drivers.'
-  run: ['kubectl get clusterrole -o name | grep -E "cephfs|nfs"']
   seen: 'Failed to watch *v1.VolumeSnapshot: volumesnapshots.snapshot.storage.k8s.io is forbidden: User "system:serviceaccount:rook-ceph:ceph-csi-cephfs-ctrlplugin-sa" cannot watch resource "volumesnapshots" in API group "snapshot.storage.k8s.io" at the cluster scope'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/config/csi-rbac/cephfs_ctrlplugin_cluster_role.yaml
 - says: 'topologyKeys {...} were not found on any nodes'
   lasts: true
   means: 'no node has the topology labels that the CSI driver reports, so no place can be found for the volume'
   cure: 'Label the nodes with the topology labels that topology.domainLabels of the Driver (CSI_TOPOLOGY_DOMAIN_LABELS until Rook 1.19) names, then restart the node plugins, which read them only at their start. Or switch topology off.'
-  run: ['kubectl get nodes --show-labels', 'kubectl get csinode -o yaml']
   seen: 'W1223 10:00:00.000000 1 topology.go:341] topologyKeys [topology.rook-ceph.rbd.csi.ceph.com/zone] were not found on any nodes'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go
 - says: 'registration socket does not exist'
@@ -1443,20 +1289,19 @@ messages:
   restart_cures: true
   means: 'the socket by which the CSI plugin registers with the kubelet was deleted, by a clean-up of the folder of the kubelet or by a second copy of the plugin'
   cure: 'Delete the pod of the node plugin on that node: it makes the socket anew. See that only one DaemonSet of this driver runs there. Where ceph-fuse or rbd-nbd is used drain the node first, since their mounts end with the pod.'
-  run: ['kubectl -n {operator_ns} get ds', 'ls -l /var/lib/kubelet/plugins_registry  # on {node}']
+  run: ['ls -l /var/lib/kubelet/plugins_registry  # on {node}']
   seen: '"Health check failed, registration socket does not exist"'
   source: https://github.com/kubernetes-csi/node-driver-registrar/blob/master/cmd/csi-node-driver-registrar/node_register.go
 - says: 'globalmount: stale file handle'
   lasts: true
   means: 'the node still has a mount of a folder that no longer exists in the file system, since the volume or the whole file system was deleted, restored or made anew'
   cure: 'Delete the pods on {node} that use the volume and wait until they are gone, so that it is mounted afresh. If the folder itself is gone from the file system, restore it first.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
   seen: 'rpc error: code = Internal desc = stat /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/0a1b/globalmount: stale file handle'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/nodeserver.go
 - says: 'rbd_support module is not ready'
   means: 'the module rbd_support of the mgr does not work, mostly because Ceph blocks the address of the mgr since a NetworkFence'
   cure: 'Let another mgr take over with "ceph mgr fail". If it comes back, look whether the address of its node is still blocked; take it off only when the fenced node is back and was rebooted.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail']
   seen: 'rpc error: code = Unknown desc = rados: ret=-11, Resource temporarily unavailable: "rbd_support module is not ready, try again"'
   source: https://github.com/ceph/ceph-csi/issues/6142
 
@@ -1465,7 +1310,6 @@ messages:
   lasts: true
   means: 'OpenShift runs this CSI pod under a policy (SCC) that does not let it run as root'
   cure: 'Apply the SecurityContextConstraints of your Rook release again (operator-openshift.yaml), with the ServiceAccounts of the CSI pods in users. Look which SCC the pod got: a broader one of your own with a higher priority may have taken its place. Then delete the pod.'
-  run: ['kubectl -n {operator_ns} get pods -o custom-columns=NAME:.metadata.name,ACCOUNT:.spec.serviceAccountName', 'kubectl get scc']
   seen: 'F1129 20:31:08.211363 1 driver.go:110] failed to write ceph configuration file (open /etc/ceph/ceph.conf: permission denied)'
   source: https://github.com/rook/rook/issues/9001
 
@@ -1486,14 +1330,12 @@ messages:
   lasts: true
   means: 'the kernel of this node does not know some features of this RBD image (bits {features})'
   cure: 'Install kernel 5.4 or later on the node, or take the features off the image with "rbd feature disable": 0x38 stands for object-map, fast-diff and deep-flatten, 0x40 for journaling. For new volumes set imageFeatures: layering in the StorageClass.'
-  run: ['kubectl get nodes -o wide']
   seen: 'rbd: image csi-vol-1: image uses unsupported features: 0x38'
   source: 'https://github.com/torvalds/linux/blob/master/drivers/block/rbd.c'
 - says: 'ceph filesystem not supported by the system'
   lasts: true
   means: 'the kernel of this node has no module ceph, or it could not be loaded'
   cure: 'Load it on the node with "modprobe ceph", and write ceph into /etc/modules-load.d/ceph.conf. If it is not found, install the package with the extra modules of the running kernel; after an update of the kernel reboot the node first. Then delete its node plugin pod.'
-  run: ['kubectl get nodes -o wide']
   seen: 'mount error: ceph filesystem not supported by the system'
   source: 'https://github.com/ceph/ceph/blob/main/src/mount/mount.ceph.c'
 
@@ -1502,47 +1344,40 @@ messages:
   lasts: true
   means: 'the volume has no file system yet, and none may be made, since the claim or the pod asks for read-only use'
   cure: 'If the claim never held data, make it again with ReadWriteOnce alone in accessModes: with ReadOnlyMany beside it ceph-csi mounts read-only. Remove readOnly: true from the volume in the pod template, if it stands there.'
-  run: ['kubectl get pvc -A -o custom-columns=NS:.metadata.namespace,NAME:.metadata.name,MODES:.spec.accessModes']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = cannot mount unformatted disk /dev/rbd1 as we are manipulating it in read-only mode'
   source: 'https://github.com/ceph/ceph-csi/issues/1406'
 - says: 'conflicting SELinux labels of volume {volume}:'
   lasts: true
   means: 'two pods with different SELinux labels use volume {volume} on this node, and a volume that is mounted with a label serves only one'
   cure: 'Give both pods the same level in spec.securityContext.seLinuxOptions. If they must differ, set spec.securityContext.seLinuxChangePolicy: Recursive in the template of every pod that shares the volume. Until then let them run on different nodes.'
-  run: ['kubectl get pods -A -o custom-columns=NS:.metadata.namespace,NAME:.metadata.name,LABEL:.spec.securityContext.seLinuxOptions']
   seen: 'conflicting SELinux labels of volume pvc-1: "system_u:object_r:container_file_t:s0:c1,c2" and "system_u:object_r:container_file_t:s0:c3,c4"'
   source: 'https://kubernetes.io/docs/tasks/configure-pod-container/security-context/'
 - says: 'persistentvolume "{volume}" not found'
   lasts: true
   means: 'PersistentVolume {volume} was deleted, but a claim or a VolumeAttachment still names it'
   cure: 'If a claim names it, make the PersistentVolume again from a backup with the same volumeHandle; the image is still in Ceph if its reclaim policy was Retain. If only a VolumeAttachment names it and no pod uses it, delete that VolumeAttachment.'
-  run: ['kubectl get volumeattachment', 'kubectl get pvc -A']
   seen: 'persistentvolume "pvc-1" not found'
   source: 'https://github.com/keiretsu-labs/kubernetes-manifests/issues/2361'
 - says: 'cannot proceed with mount recovery because NodeStageMountinfo record is missing'
   means: 'the CephFS mount of this volume is dead, mostly since a break of the network, and the driver has no record with which it could renew it'
   cure: 'Scale down all pods on this node that use the volume, so that it is unmounted, then start them again. If the mount stays, drain and reboot the node. Look for the cause in the network between this node and the MDS.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
   seen: 'cephfs: cannot proceed with mount recovery because NodeStageMountinfo record is missing'
   source: 'https://github.com/rook/rook/issues/13818'
 - says: 'ret=-108, Cannot send after transport endpoint shutdown'
   restart_cures: true
   means: 'Ceph has blocked the address of this CSI pod (blocklist), mostly since a NetworkFence for its node'
   cure: 'Look whether its address is on the blocklist. Take a fence away only when the node is healthy and was rebooted since. Then restart the controller pods of the driver: they keep the broken connection.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls', 'kubectl get networkfences.csiaddons.openshift.io']
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-108, Cannot send after transport endpoint shutdown'
   source: 'https://github.com/ceph/ceph-csi/issues/6142'
 - says: 'InvalidArgument desc = volume not found'
   means: 'the file system in fsName of the StorageClass does not exist in Ceph'
   cure: 'Recreate the StorageClass with the name of an existing CephFilesystem in fsName. If the name is right, the operator has not created the file system yet: its status says why.'
-  run: ['kubectl -n {ns} get cephfilesystem', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls']
   seen: 'failed to provision volume with StorageClass "csi-cephfs-sc": rpc error: code = InvalidArgument desc = volume not found'
   source: 'https://github.com/ceph/ceph-csi/issues/3607'
 - says: 'fscID ({id}) not found in Ceph cluster'
   lasts: true
   means: 'the volume lies in the CephFS filesystem with number {id}, which no longer exists'
   cure: 'Find out who deleted the filesystem: one that was made again under the same name has another number and none of the old volumes. Restore the data from a backup into a new volume.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls']
   seen: 'pool not found: fscID (1) not found in Ceph cluster'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/core/filesystem.go'
 
@@ -1551,35 +1386,30 @@ messages:
   lasts: true
   means: 'Secret {secret}, from which the passphrase of this encrypted volume comes, has no key {key}'
   cure: 'Add {key} to Secret {secret}. For volumes that exist it must be the very passphrase that they were made with: take it from a backup, and never make up a new one.'
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,ENCRYPTED:.parameters.encrypted,KMS:.parameters.encryptionKMSID']
   seen: 'failed to get passphrase: missing "encryptionPassphrase" in Secret default/storage-encryption-secret'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/kms/secretskms.go'
 - says: 'failed fetching token from {tenant}/{secret}:'
   lasts: true
   means: 'Secret {secret} with the Vault token, which every namespace with encrypted volumes needs, cannot be read in namespace {tenant}'
   cure: 'Create Secret {secret} in namespace {tenant} with the Vault token under the key token. The volume is tried again by itself.'
-  run: ['kubectl -n {tenant} get secret {secret}']
   seen: 'failed fetching token from default/ceph-csi-kms-token: secrets "ceph-csi-kms-token" not found'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/kms/vault_tokens.go'
 - says: 'failed to dial kmip connection endpoint'
   lasts: true
   means: 'the CSI pod cannot open a TLS connection to the KMIP key server'
   cure: 'Correct KMIP_ENDPOINT and TLS_SERVER_NAME in the key store ConfigMap, and CA_CERT, CLIENT_CERT and CLIENT_KEY in the Secret that KMIP_SECRET_NAME names. Node plugins use the network of the host: it must reach the server too.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'failed to dial kmip connection endpoint: dial tcp 192.0.2.40:5696: connect: connection refused'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/kms/kmip.go'
 - says: 'filesystem mount {mount} does not support fscrypt'
   lasts: true
   means: 'the kernel of this node cannot encrypt single files in this file system (fscrypt)'
   cure: 'Install kernel 6.6 or later on the nodes for encrypted CephFS volumes. For RBD recreate the StorageClass with encryptionType: block, which every kernel can do.'
-  run: ['kubectl get nodes -o wide']
   seen: 'fscrypt: filesystem mount /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount does not support fscrypt'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/util/fscrypt/fscrypt.go'
 - says: 'FUSE mounter does not support encryption'
   lasts: true
   means: 'the volume is encrypted, but this node mounts CephFS with ceph-fuse, which cannot encrypt'
   cure: 'Recreate the StorageClass with mounter: kernel or without mounter, and let cephFsClientType of the CephFS Driver be kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true").'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'FUSE mounter does not support encryption'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/nodeserver.go'
 
@@ -1588,28 +1418,24 @@ messages:
   lasts: true
   means: 'VolumeSnapshotContent {content} was made for another VolumeSnapshot than {snapshot}'
   cure: 'Make the VolumeSnapshotContent again with the same snapshotHandle, deletionPolicy: Retain, and the name and namespace of this VolumeSnapshot in spec.volumeSnapshotRef, without uid. First set deletionPolicy of the old one to Retain, so that nothing is deleted in Ceph.'
-  run: ['kubectl get volumesnapshotcontent {content} -o yaml']
   seen: 'Could not bind snapshot nightly and content snapcontent-1, the VolumeSnapshotRef does not match'
   source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go'
 - says: 'cannot add finalizer on claim [{claim}] for snapshot [{snapshot}]: claim is being deleted'
   lasts: true
   means: 'claim {claim} is being deleted, so no snapshot of it can begin'
   cure: 'If its data is still needed, set the reclaim policy of its PersistentVolume to Retain at once; the image then stays in Ceph. Otherwise delete the VolumeSnapshot.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,CLAIM:.spec.claimRef.name,POLICY:.spec.persistentVolumeReclaimPolicy']
   seen: 'cannot add finalizer on claim [default/data] for snapshot [default/nightly]: claim is being deleted'
   source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go'
 - says: 'the PVC DataSource {claim} is currently being deleted'
   lasts: true
   means: 'claim {claim}, which the new claim copies, is being deleted'
   cure: 'Set the reclaim policy of its PersistentVolume to Retain at once if its data is still needed. Then make the new claim from a VolumeSnapshot or from another claim.'
-  run: ['kubectl get pvc -A', 'kubectl get pv']
   seen: 'error getting handle for DataSource Type PersistentVolumeClaim by Name data-0: the PVC DataSource data-0 is currently being deleted'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
 - says: 'accessing {source_ns}/{source} of {kind} dataSource from {claim_ns}/{claim} isn''t allowed'
   lasts: true
   means: 'no ReferenceGrant in namespace {source_ns} lets claims of namespace {claim_ns} copy {source}'
   cure: 'Create a ReferenceGrant in namespace {source_ns} that names PersistentVolumeClaim of namespace {claim_ns} under from, and {kind} under to. Or make the copy in namespace {source_ns}.'
-  run: ['kubectl get referencegrants.gateway.networking.k8s.io -A']
   seen: 'accessing prod/nightly of VolumeSnapshot dataSource from dev/data isn''t allowed'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/util.go'
 - says: 'dataSourceRef namespace specified but the CrossNamespaceVolumeDataSource feature is disabled'
@@ -1622,13 +1448,11 @@ messages:
   lasts: true
   means: 'Velero finds no VolumeSnapshotClass that it may use for this volume'
   cure: 'Give the VolumeSnapshotClass whose driver is the provisioner of the StorageClass the label velero.io/csi-volumesnapshot-class: "true". If there is none, create it first from snapshotclass.yaml in deploy/examples/csi/rbd or cephfs of Rook.'
-  run: ['kubectl get volumesnapshotclass --show-labels', 'kubectl get storageclass']
   seen: 'failed to get volumesnapshotclass for provisioner rook-ceph.rbd.csi.ceph.com, ensure that the desired volumesnapshot class has the velero.io/csi-volumesnapshot-class label'
   source: 'https://github.com/vmware-tanzu/velero/issues/5750'
 - says: 'fail to wait VolumeSnapshot change to Ready'
   means: 'a snapshot was not ready in the time that Velero waits, ten minutes by default'
   cure: 'Read the error in the status of the VolumeSnapshot and of its content, and cure that; without any status the snapshot-controller does not run. Only if the snapshot does get ready later, raise csiSnapshotTimeout of the backup or schedule.'
-  run: ['kubectl get volumesnapshot -A', 'kubectl get volumesnapshotcontent -o yaml']
   seen: 'level=error msg="fail to wait VolumeSnapshot change to Ready: timed out waiting for the condition"'
   source: 'https://github.com/velero-io/velero/issues/5413'
 
@@ -1637,21 +1461,18 @@ messages:
   lasts: true
   means: 'claim {claim} is ReadWriteOnce, so its virtual machine cannot move to another node while it runs'
   cure: 'Clone the disk into a claim with ReadWriteMany and volumeMode: Block of the same RBD StorageClass, and let the machine use that. Until then shut the machine down before you drain its node.'
-  run: ['kubectl get pvc -A -o custom-columns=NS:.metadata.namespace,NAME:.metadata.name,MODES:.spec.accessModes,VOLUME:.spec.volumeMode']
   seen: 'cannot migrate VMI: PVC vm-disk is not shared, live migration requires that all PVCs must be shared (using ReadWriteMany access mode)'
   source: 'https://kubevirt.io/user-guide/compute/live_migration/'
 - says: 'virtual image size {size} is larger than the reported available storage {free}.'
   lasts: true
   means: 'the disk image needs {size} bytes when it is unpacked, but its volume has only {free}'
   cure: 'Make the DataVolume again with more storage. Use the field spec.storage instead of spec.pvc: it adds what the file system itself needs.'
-  run: ['kubectl get datavolumes.cdi.kubevirt.io -A']
   seen: 'virtual image size 21474836480 is larger than the reported available storage 20905099264. A larger PVC is required'
   source: 'https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/image/qemu.go'
 - says: 'PVC spec is missing accessMode and no storageClass to choose profile'
   lasts: true
   means: 'the DataVolume names no StorageClass, and the cluster has no default one'
   cure: 'Name one in spec.storage.storageClassName of the DataVolume, best of RBD. Or give a StorageClass the annotation storageclass.kubernetes.io/is-default-class: "true"; the DataVolume then goes on by itself.'
-  run: ['kubectl get storageclass']
   seen: 'PVC spec is missing accessMode and no storageClass to choose profile'
   source: 'https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/controller/datavolume/util.go'
 
@@ -1660,7 +1481,6 @@ messages:
   lasts: true
   means: 'the CSI-Addons controller has no connection to a csi-addons container of {driver}'
   cure: 'Set deployCsiAddons: true in the Driver resource (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "true"). If the containers run, the CSIAddonsNodes must say Connected; if not, let the controller reach port 9070 of the CSI pods.'
-  run: ['kubectl get csiaddonsnodes.csiaddons.openshift.io -A']
   seen: '"error": "no connections for driver: rook-ceph.rbd.csi.ceph.com"'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/issues/380'
 - says: 'no connections for driver:'
@@ -1669,7 +1489,6 @@ messages:
   lasts: true
   means: 'CSI_ENABLE_CSIADDONS is off, so the CSI pods run without the container csi-addons'
   cure: 'Set CSI_ENABLE_CSIADDONS to "true" in ConfigMap rook-ceph-operator-config. The CSI pods then restart with that container.'
-  run: ['kubectl -n {operator_ns} get cm rook-ceph-operator-config -o yaml']
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS = true']
   seen: '"error": "no connections for driver: rook-ceph.rbd.csi.ceph.com"'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/issues/380'
@@ -1677,14 +1496,12 @@ messages:
   lasts: true
   means: 'no pod has the volume mounted, and the controller of {driver} cannot free space of such volumes'
   cure: 'Run the ReclaimSpaceJob again while a pod uses the claim. CephFS volumes need none: remove the annotation reclaimspace.csiaddons.openshift.io/schedule from their claims, namespaces or StorageClass.'
-  run: ['kubectl get reclaimspacejobs.csiaddons.openshift.io,reclaimspacecronjobs.csiaddons.openshift.io -A']
   seen: 'leading controller for driver "rook-ceph.cephfs.csi.ceph.com" does not support ReclaimSpace_OFFLINE'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/reclaimspacejob_controller.go'
 - says: 'for driver "{driver}" does not support VolumeReplication'
   lasts: true
   means: 'the CSI-Addons container that leads for {driver} does not offer replication, which Ceph has for RBD volumes only'
   cure: 'Delete the VolumeReplication if its claim is of CephFS, and protect that volume with snapshots or a backup. For RBD use the release of CSI-Addons that fits your ceph-csi.'
-  run: ['kubectl get volumereplication -A']
   seen: 'leading CSIAddonsNode "node-1" for driver "rook-ceph.cephfs.csi.ceph.com" does not support VolumeReplication'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/volumereplication_controller.go'
 - says: 'block-mode space reclaim is not supported'
@@ -1697,21 +1514,18 @@ messages:
   lasts: true
   means: 'no rbd-mirror daemon of this site works on the copy of the volume, so its replication cannot be switched off'
   cure: 'Bring the rook-ceph-rbd-mirror pods of this site to Ready, and let them reach the monitors and OSDs of the other site. The VolumeReplication then goes on by itself.'
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-rbd-mirror -o wide', 'kubectl -n {ns} get cephblockpool -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = secondary image status is up=false and state=unknown'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/replication.go'
 - says: 'invalid driver name {driver}'
   lasts: true
   means: 'the Driver resource is called {driver}, but its name must end in rbd.csi.ceph.com, cephfs.csi.ceph.com or another kind that the operator knows'
   cure: 'Make the Driver again under a valid name, such as rook-ceph.rbd.csi.ceph.com, and delete the wrong one. StorageClasses name it as provisioner.'
-  run: ['kubectl get drivers.csi.ceph.io -A']
   seen: 'invalid driver name rook-ceph.rdb.csi.ceph.com'
   source: 'https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/driver_controller.go'
 - says: 'VAC "{class}" does not exist'
   lasts: true
   means: 'the claim names VolumeAttributesClass {class}, which does not exist'
   cure: 'Create VolumeAttributesClass {class}, or remove volumeAttributesClassName from the claim.'
-  run: ['kubectl get volumeattributesclasses']
   seen: 'VAC "gold" does not exist.'
   source: 'https://github.com/kubernetes-csi/external-resizer/blob/master/pkg/modifycontroller/modify_volume.go'
 
@@ -1720,28 +1534,24 @@ messages:
   lasts: true
   means: 'the RBD image of this volume is not in its pool: it was deleted, or the volume belongs to another Ceph cluster'
   cure: 'Look with "rbd trash ls" in that pool at once: a deleted image can come back with "rbd trash restore". If the cluster was rebuilt or the PersistentVolume copied from another one, restore the data from a backup into a new volume.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,POOL:.spec.csi.volumeAttributes.pool,IMAGE:.spec.csi.volumeAttributes.imageName', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd lspools']
   seen: 'rpc error: code = Internal desc = Failed as image not found (internal RBD image not found: rbd: ret=-2, No such file or directory)'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/rbd_util.go'
 - says: 'No such file or directory: "error in open /volumes/'
   lasts: true
   means: 'CephFS has no folder for the subvolume group that the CSI driver is told to use, often since a path was written where its name belongs'
   cure: 'Write only the name of the subvolume group, such as csi, into the configuration of the driver (subvolumeGroup), not /volumes/csi. With Rook create the CephFilesystemSubVolumeGroup and use its status.info.clusterID in the StorageClass.'
-  run: ['kubectl -n {ns} get cephfilesystemsubvolumegroups -o yaml']
   seen: 'rpc error: code = Internal desc = rados: ret=-2, No such file or directory: "error in open /volumes/_/volumes/kube"'
   source: 'https://github.com/ceph/ceph-csi/issues/3428'
 - says: 'mount: stale NFS file handle'
   lasts: true
   means: 'the folder behind this mount was deleted or its server replaced while the volume was mounted on this node'
   cure: 'Delete all pods on this node that use the volume, so that it is mounted anew; a new pod alone gets the old mount again. If the mount stays, drain and reboot the node.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : applyFSGroup failed for vol 1: lstat /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: stale NFS file handle'
   source: 'https://github.com/kubernetes-csi/csi-driver-nfs/issues/927'
 - says: 'cephcsi: error while loading shared libraries: {library}:'
   lasts: true
   means: 'the ceph-csi image on this node is damaged: {library} is missing in it, as after a full disk or a power failure'
   cure: 'Remove the image on the node with "crictl rmi", then delete the pod, so that it is pulled again. If it comes back, look at the disk of the container runtime.'
-  run: ['kubectl -n {operator_ns} get pods -o wide']
   seen: '/usr/local/bin/cephcsi: error while loading shared libraries: librados.so.2: cannot open shared object file: No such file or directory'
   source: 'https://github.com/rook/rook/issues/10609'
 
@@ -1750,35 +1560,34 @@ messages:
   lasts: true
   means: 'the Ceph user in the secret of the VolumeSnapshotClass lacks rights that snapshots need, though they suffice to make volumes'
   cure: 'For RBD give it mon "profile rbd", and "profile rbd pool=<pool>" for mgr and osd, with "ceph auth caps"; osd "allow *" for one pool is not enough, and often lets only the first snapshot through. Then restart the provisioner pods, which keep the old rights.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth ls', 'kubectl get volumesnapshotclass -o yaml']
+  run: ['# for RBD, if the class names Rook''s Secret: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.csi-rbd-provisioner mon ''profile rbd, allow command "osd blocklist"'' mgr ''allow rw'' osd ''profile rbd''']
   seen: 'Failed to check and update snapshot content: failed to take snapshot of the volume 0001-0009-rook-ceph-1: "rpc error: code = Internal desc = rbd: ret=-1, Operation not permitted"'
   source: 'https://github.com/ceph/ceph-csi/issues/6179'
 - says: 'failed to create rbd image: rbd: ret=-1, Operation not permitted'
   lasts: true
   means: 'the Ceph user of the provisioner may not write to this pool, or not to the RADOS namespace that is used in it'
   cure: 'Give the user osd "profile rbd pool=<pool>" with "ceph auth caps", which replaces all rights at once; add namespace=<name> if it works in a RADOS namespace. In a configuration of your own radosNamespace must stand under rbd: ceph-csi 3.10 and later ignore it anywhere else. Then restart the provisioner pods.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth ls', 'kubectl get storageclass -o custom-columns=NAME:.metadata.name,POOL:.parameters.pool,CLUSTERID:.parameters.clusterID']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth ls']
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-1, Operation not permitted'
   source: 'https://github.com/ceph/ceph-csi/issues/4388'
 - says: '--id client.{user}'
   lasts: true
   means: 'the CSI secret has the Ceph user as client.{user}, and ceph-csi puts client. before it once more'
   cure: 'Write only {user} into userID of the secret (adminID in those of old CephFS drivers), without a line break at its end. The volume is tried again by itself.'
-  run: ['kubectl get storageclass -o yaml | grep -- -secret-name', '# for the secret that the StorageClass names: kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userID":"{user}"}}''']
+  run: ['# for the secret that the StorageClass names: kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userID":"{user}"}}''']
   seen: 'an error (exit status 1) occurred while running rbd args: [--id client.admin -m 192.0.2.5:6789 --keyfile=***stripped*** map kube/csi-vol-1 --device-type krbd]'
   source: 'https://github.com/ceph/ceph-csi/issues/996'
 - says: '-o name=client.{user},secret'
   lasts: true
   means: 'the CSI secret has the Ceph user as client.{user}, and ceph-csi puts client. before it once more'
   cure: 'Write only {user} into userID of the secret (adminID in those of old CephFS drivers), without a line break at its end. The volume is tried again by itself.'
-  run: ['kubectl get storageclass -o yaml | grep -- -secret-name', '# for the secret that the StorageClass names: kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userID":"{user}"}}''']
+  run: ['# for the secret that the StorageClass names: kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userID":"{user}"}}''']
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 192.0.2.5:6789:/volumes/csi/csi-vol-1/2 /var/lib/kubelet/plugins/kubernetes.io/csi/cephfs.csi.ceph.com/3/globalmount -o name=client.admin,secretfile=/tmp/csi/keys/keyfile-4,mds_namespace=cephfs,_netdev] stderr: mount error 13 = Permission denied'
   source: 'https://github.com/ceph/ceph-csi/issues/996'
 - says: 'couldn''t find entity name: client.client.{user}'
   lasts: true
   means: 'a client of Ceph, mostly the CSI driver, logs in as client.client.{user}: its secret has the user with client. before the name, which is added once more'
   cure: 'Write only {user} into userID of the CSI secret that the StorageClass names. The volume is tried again by itself.'
-  run: ['kubectl -n {ns} get secrets', 'kubectl get storageclass -o yaml']
   seen: 'cephx server client.client.kubernetes: couldn''t find entity name: client.client.kubernetes'
   source: 'https://github.com/ceph/ceph/blob/main/src/auth/cephx/CephxServiceHandler.cc'
 - says: 'rejected us (non-allowable root ''{path}'')'
@@ -1802,111 +1611,96 @@ messages:
   lasts: true
   means: 'the volume or snapshot was made by hand: its handle is not one of ceph-csi, so the driver can mount it, but not delete, enlarge or copy it'
   cure: 'Set persistentVolumeReclaimPolicy: Retain in such a PersistentVolume; look after its image in Ceph itself, for example with "rbd resize". If the object hangs in Terminating and no pod uses it, remove its finalizer external-provisioner.volume.kubernetes.io/finalizer; the data stays in Ceph.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,HANDLE:.spec.csi.volumeHandle,POLICY:.spec.persistentVolumeReclaimPolicy']
   seen: 'rpc error: code = Internal desc = invalid VolumeID: error decoding volume ID (failed to decode CSI identifier, string underflow) (my-image)'
   source: 'https://github.com/ceph/ceph-csi/issues/6489'
 - says: 'RBD image has snapshots (error deleting image from trash)'
   lasts: true
   means: 'a deleted volume lies in the trash of its pool and cannot go, as its image still has snapshots'
   cure: 'Delete the VolumeSnapshots of this volume if nobody needs them. Find snapshots that were made without Kubernetes with "rbd snap ls --all --image-id <id> -p <pool>", and remove only those that nobody needs. The mgr then deletes the image by itself.'
-  run: ['kubectl get volumesnapshotcontent', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list']
   seen: '[rbd_support ERROR root] execute_task: [errno 39] RBD image has snapshots (error deleting image from trash)'
   source: 'https://github.com/ceph/ceph-csi/issues/3416'
 - says: 'volume deletion failed{...}rbd: ret=-95, Operation not supported'
   lasts: true
   means: 'the Ceph cluster is too old for this ceph-csi: it has no trash for RBD images'
   cure: 'Upgrade Ceph to a release that this ceph-csi supports; the deletion is then repeated by itself. Until then set the reclaim policy of the volume to Retain.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph versions']
   seen: 'volume deletion failed: rpc error: code = Internal desc = rbd: ret=-95, Operation not supported'
   source: 'https://github.com/ceph/ceph-csi/issues/3699'
 - says: 'ret=-28, No space left on device'
   lasts: true
   means: 'Ceph takes no more data: the pool or an OSD under it is full'
   cure: 'Look with "ceph df" and "ceph health detail" at what is full. Add OSDs or delete claims that nobody needs through Kubernetes; never remove images by hand. The request is repeated by itself.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph df', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail']
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-28, No space left on device'
   source: 'https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst'
 - says: 'ret=-122, Disk quota exceeded'
   lasts: true
   means: 'the pool or the subvolume group has a quota, and it is used up'
   cure: 'Raise spec.quotas of the CephBlockPool, or spec.quota of the CephFilesystemSubVolumeGroup, or free space below it by deleting claims that nobody needs.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool ls detail', 'kubectl -n {ns} get cephblockpools,cephfilesystemsubvolumegroups -o yaml']
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-122, Disk quota exceeded'
   source: 'https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst'
 - says: 'error calling ceph_mount: Connection timed out'
   means: 'the mgr makes the volumes of CephFS, and it gets no answer from the MDS of the filesystem'
   cure: 'Bring the rook-ceph-mds pods to Ready, so that "ceph fs status" shows an active MDS. If there is one, let another mgr take over with "ceph mgr fail". The claim is tried again by itself.'
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mds -o wide', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status']
   seen: 'rados: ret=-22, Invalid argument: "Traceback (most recent call last): cephfs.Error: error calling ceph_mount: Connection timed out [Errno 110]"'
   source: 'https://github.com/rook/rook/issues/7156'
 - says: 'error calling ceph_mount: Connection timed'
   if: ['Ceph health.checks.MDS_ALL_DOWN']
   means: 'no MDS of this file system is active, so nothing of it can be mounted'
   cure: 'Bring the rook-ceph-mds pods back to Ready: read why they restart or cannot be scheduled. The mount is repeated by itself.'
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mds', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status']
   seen: 'rados: ret=-22, Invalid argument: "Traceback (most recent call last): cephfs.Error: error calling ceph_mount: Connection timed out [Errno 110]"'
   source: 'https://github.com/rook/rook/issues/7156'
 - says: '[Errno 22] error in setxattr'
   lasts: true
   means: 'the pool that the StorageClass names is no data pool of the CephFS filesystem'
   cure: 'Make the StorageClass again with one of the data pools of the filesystem in parameter pool (Rook names them <filesystem>-<name> or <filesystem>-data0), or without pool. Pending claims follow when they are made again.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls', 'kubectl get storageclass -o yaml']
   seen: 'exit status 22: Error EINVAL: Traceback (most recent call last): InvalidValue: [Errno 22] error in setxattr'
   source: 'https://github.com/rook/rook/issues/4012'
 - says: 'operation with given id {id} already exists'
   weak: true
   means: 'another request still works on the same volume or snapshot'
   cure: 'Wait: the request is repeated by itself. If it stays for many minutes, look at the health of Ceph first, then restart the controller pods of the driver, so that they drop the hanging request.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph status']
   seen: 'rpc error: code = Aborted desc = a Clone operation with given id 0001-0009-rook-ceph-0000000000000001-1111 already exists'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/util/idlocker.go'
 - says: 'failed, volume is orphaned'
   weak: true
   means: 'a request for a volume failed, and the half-made image could not be removed again, so it stays in Ceph without a PersistentVolume'
   cure: 'Cure the first error in this line, then look at the health of Ceph. Remove such an image later only if no PersistentVolume names it.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,IMAGE:.spec.csi.volumeAttributes.imageName,SUBVOLUME:.spec.csi.volumeAttributes.subvolumeName', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph status']
   seen: 'created volume capacity 1073741824 less than requested capacity 2147483648. Cleanup of volume pvc-1 failed, volume is orphaned: rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
 - says: 'kubernetes.io~csi/{volume}/mount: file exists'
   lasts: true
   means: 'the mount of {volume} on this node is dead: its ceph-fuse process ended, mostly because the node plugin pod was restarted'
   cure: 'Delete the application pods that use the volume on this node; they mount it again. Use the kernel client to avoid it: cephFsClientType kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true").'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
   seen: 'error while creating mount source path ''/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount'': mkdir /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: file exists'
   source: 'https://github.com/ceph/ceph-csi/pull/2634'
 - says: 'feature {feature} requires rbd-nbd for mounter'
   lasts: true
   means: 'imageFeatures of the StorageClass has {feature}, which the RBD client in the kernel does not know'
   cure: 'Recreate the StorageClass without {feature}. Only if you need it, set mounter: rbd-nbd there instead; the nodes then need the kernel module nbd.'
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,FEATURES:.parameters.imageFeatures,MOUNTER:.parameters.mounter']
   seen: 'rpc error: code = InvalidArgument desc = feature journaling requires rbd-nbd for mounter'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/rbd_util.go'
 - says: 'multi-node space reclaim is not supported'
   lasts: true
   means: 'the volume may be mounted on several nodes at once, and space of such volumes cannot be given back by the driver'
   cure: 'Free the space from inside with fstrim, in the pod or the virtual machine. Remove the annotation reclaimspace.csiaddons.openshift.io/schedule from such claims, so that no more jobs fail.'
-  run: ['kubectl get reclaimspacecronjobs.csiaddons.openshift.io -A']
   seen: 'rpc error: code = Unimplemented desc = multi-node space reclaim is not supported'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/reclaimspace.go'
 - says: 'creating read-only clone from a snapshot-backed volume is not supported'
   lasts: true
   means: 'the source of the new claim is itself only a view of a snapshot, and no further view can be made of it'
   cure: 'Make the new claim from the VolumeSnapshot itself, with the same StorageClass.'
-  run: ['kubectl get volumesnapshot -A']
   seen: 'rpc error: code = InvalidArgument desc = creating read-only clone from a snapshot-backed volume is not supported'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/controllerserver.go'
 - says: 'driver name length should be less than 63 chars'
   lasts: true
   means: 'the name of the CSI driver is too long: it begins with the namespace of the operator'
   cure: 'Give the driver a shorter prefix before you make volumes, which keep its name: CSI_DRIVER_NAME_PREFIX in ConfigMap rook-ceph-operator-config, from Rook 1.20 the name of the Driver. Write the new name as provisioner into the StorageClasses.'
-  run: ['kubectl get csidriver']
   seen: 'driver name length should be less than 63 chars'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/util/util.go'
 - says: 'Module nvme_{module} not found in directory'
   lasts: true
   means: 'the NVMe-oF driver wants to load the kernel module nvme_{module}, which this node has built into its kernel or does not have at all'
   cure: 'On Talos and other systems that have it built in, upgrade ceph-csi beyond 3.16.1, which gives up there. On others install the package with the extra modules of the running kernel, then delete the node plugin pod.'
-  run: ['kubectl get nodes -o wide', 'kubectl -n {operator_ns} get pods']
   seen: 'modprobe: FATAL: Module nvme_tcp not found in directory /lib/modules/6.18.9-talos'
   source: 'https://github.com/ceph/ceph-csi/issues/6158'
 
@@ -1915,21 +1709,21 @@ messages:
   lasts: true
   means: 'csi-attacher may not write down that a volume is attached, so the pods wait for it'
   cure: 'Apply common.yaml of the very release of Rook that runs, or upgrade its chart. For a ceph-csi of its own allow patch on volumeattachments/status (storage.k8s.io) in the ClusterRole of the provisioner. The pods go on by themselves.'
-  run: ['kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', 'kubectl get volumeattachment']
+  run: ['kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml']
   seen: 'failed to mark as attached: volumeattachments.storage.k8s.io "csi-1" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot patch resource "volumeattachments/status" in API group "storage.k8s.io" at the cluster scope'
   source: 'https://github.com/rook/rook/issues/6457'
 - says: 'cannot patch resource "volumesnapshotcontents'
   lasts: true
   means: 'csi-snapshotter or the snapshot-controller is newer than its ClusterRole and may not patch VolumeSnapshotContents, so no snapshot gets ready'
   cure: 'Allow patch on volumesnapshotcontents and volumesnapshotcontents/status (snapshot.storage.k8s.io) in the ClusterRole of the ServiceAccount that the message names, best by applying the roles of the release that runs.'
-  run: ['kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', 'kubectl get volumesnapshotcontent']
+  run: ['kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml']
   seen: 'failed to add VolumeSnapshotBeingCreated annotation on the content snapcontent-1: "snapshot controller failed to update snapcontent-1 on API server: volumesnapshotcontents.snapshot.storage.k8s.io \"snapcontent-1\" is forbidden: User \"system:serviceaccount:ceph-csi:csi-provisioner\" cannot patch resource \"volumesnapshotcontents\" in API group \"snapshot.storage.k8s.io\" at the cluster scope"'
   source: 'https://github.com/kubernetes/cloud-provider-openstack/issues/2001'
 - says: 'cannot list resource "volumeattributesclasses"'
   weak: true
   means: 'the side container wants to read VolumeAttributesClasses, which its ClusterRole does not allow; csi-resizer still enlarges volumes, but csi-provisioner waits'
   cure: 'Upgrade the chart ceph-csi-drivers beyond 1.0.1, or apply csi-operator.yaml of the newest patch release of Rook. Or allow get, list and watch on volumeattributesclasses (storage.k8s.io) in the ClusterRole of the ServiceAccount in the message.'
-  run: ['helm -n {operator_ns} list', 'kubectl get clusterroles -o name']
+  run: ['helm -n {operator_ns} list']
   seen: '"Failed to watch" err="failed to list *v1.VolumeAttributesClass: volumeattributesclasses.storage.k8s.io is forbidden: User \"system:serviceaccount:rook-ceph:ceph-csi-rbd-ctrlplugin-sa\" cannot list resource \"volumeattributesclasses\" in API group \"storage.k8s.io\" at the cluster scope"'
   source: 'https://github.com/ceph/ceph-csi-operator/issues/495'
 - says: 'cannot list resource "csinodes"'
@@ -1965,77 +1759,66 @@ messages:
   lasts: true
   means: 'readAffinity is switched on in the CephCluster without crushLocationLabels, which Rook 1.18.0 does not fill in, so the CSI drivers get no connection to Ceph'
   cure: 'Write labels such as kubernetes.io/hostname and topology.kubernetes.io/zone into spec.csi.readAffinity.crushLocationLabels of the CephCluster, or switch readAffinity off there. Later releases of Rook fill them in.'
-  run: ['kubectl -n {ns} get cephcluster -o jsonpath=''{.items[*].spec.csi}''', 'kubectl -n {operator_ns} get cephconnections.csi.ceph.io']
   seen: 'CephConnection.csi.ceph.io "rook-ceph" is invalid: spec.readAffinity.crushLocationLabels: Required value'
   source: 'https://github.com/rook/rook/issues/16365'
 - says: 'spec.template.spec.volumes[{number}].name: Duplicate value: "{volume}"'
   lasts: true
   means: 'the settings add volume {volume}, but the operator mounts one of that name itself, and Kubernetes takes a name only once'
   cure: 'Upgrade Rook with its ceph-csi-operator: in later releases your volume takes the place of the built-in one, as NixOS needs it for lib-modules. Or give your volume another name, if it shall stand beside it.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml', 'kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o yaml']
   seen: 'DaemonSet.apps "rook-ceph.rbd.csi.ceph.com-nodeplugin" is invalid: spec.template.spec.volumes[14].name: Duplicate value: "lib-modules"'
   source: 'https://github.com/ceph/ceph-csi-operator/issues/308'
 - says: 'mountPath: Invalid value: "{path}": must be unique'
   lasts: true
   means: 'two volumes are to be mounted at {path} in one container, mostly one of the settings beside one that the operator adds itself'
   cure: 'Remove the mount at {path} from the settings, or give it another path: volumes of the Driver, in Rook 1.19 and earlier the keys CSI_*_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml', 'kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o yaml']
   seen: 'DaemonSet.apps "csi-rbdplugin" is invalid: spec.template.spec.containers[1].volumeMounts[12].mountPath: Invalid value: "/lib/modules": must be unique'
   source: 'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go'
 - says: 'volumeMounts[{number}].name: Not found: "{volume}"'
   lasts: true
   means: 'a container is to mount volume {volume}, but nothing says what this volume is'
   cure: 'Add {volume} to the volumes as well. For the CSI drivers CSI_RBD_PLUGIN_VOLUME belongs to CSI_RBD_PLUGIN_VOLUME_MOUNT (CephFS: CSI_CEPHFS_PLUGIN_VOLUME); from Rook 1.20 each entry of nodePlugin.volumes in the Driver needs volume and mount.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml', 'kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o yaml']
   seen: 'DaemonSet.apps "csi-rbdplugin" is invalid: spec.template.spec.containers[1].volumeMounts[13].name: Not found: "host-nix"'
   source: 'https://github.com/rook/rook/pull/10942'
 - says: 'spec.template.spec.priorityClassName: Invalid value: "{class}"'
   lasts: true
   means: 'the settings name a priority class "{class}", which can be no name in Kubernetes'
   cure: 'Correct CSI_PLUGIN_PRIORITY_CLASSNAME and CSI_PROVISIONER_PRIORITY_CLASSNAME in ConfigMap rook-ceph-operator-config, or priorityClassNames of the CephCluster. A value such as <nil> comes from a template that got none: write "" or leave the key out.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o yaml', 'kubectl get priorityclass']
   seen: 'failed to start csi-rbdplugin daemonset: DaemonSet.apps "csi-rbdplugin" is invalid: spec.template.spec.priorityClassName: Invalid value: "<nil>": a DNS-1123 subdomain must consist of lower case alphanumeric characters'
   source: 'https://github.com/rook/rook/issues/6169'
 - says: 'spec.template.spec.tolerations[{number}].{field}: Invalid value'
   lasts: true
   means: 'a toleration in the settings is not written as Kubernetes wants it: its {field} is wrong'
   cure: 'Write key and value apart, not as key=value, and quote true and numbers; with operator: Exists there is no value. The toleration stands in placement of the CephCluster, in CSI_PLUGIN_TOLERATIONS, CSI_PROVISIONER_TOLERATIONS or DISCOVER_TOLERATIONS, or from Rook 1.20 in the Driver.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o yaml', 'kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   seen: 'failed to create rook-discover daemon set. DaemonSet.apps "rook-discover" is invalid: spec.template.spec.tolerations[0].key: Invalid value: "node.ocs.openshift.io/storage=true": name part must consist of alphanumeric characters'
   source: 'https://github.com/rook/rook/issues/3697'
 - says: 'must match: ''[<prefix>.](rbd'
   lasts: true
   means: 'the name of a Driver resource must end in rbd.csi.ceph.com, cephfs.csi.ceph.com, nfs.csi.ceph.com or nvmeof.csi.ceph.com'
   cure: 'Make the Driver under such a name, for example rook-ceph.rbd.csi.ceph.com, and name it as provisioner in the StorageClasses.'
-  run: ['kubectl get drivers.csi.ceph.io -A']
   seen: 'The Driver "rbd-driver" is invalid: <nil>: Invalid value: "object": .metadata.name must match: ''[<prefix>.](rbd|cephfs|nfs|nvmeof).csi.ceph.com'''
   source: 'https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go'
 - says: 'Either maxLogSize or periodicity must be set'
   lasts: true
   means: 'log.rotation of the Driver or OperatorConfig does not say when log files are to be changed'
   cure: 'Set periodicity: daily or maxLogSize: 500M there, or remove the part rotation.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   seen: 'Driver.csi.ceph.io "rook-ceph.rbd.csi.ceph.com" is invalid: spec.log.rotation: Invalid value: "object": Either maxLogSize or periodicity must be set'
   source: 'https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go'
 - says: 'Driver.csi.ceph.io "{driver}" not found'
   releases: 'rook >=1.20'
   means: 'Driver {driver}, which the StorageClasses name, was removed: the chart ceph-csi-drivers was installed with its own names, without the namespace of the operator in front'
   cure: 'Set drivers.rbd.name and drivers.cephfs.name in the values of the chart ceph-csi-drivers to the provisioners of your StorageClasses, such as rook-ceph.rbd.csi.ceph.com, and upgrade the chart. Volumes attach again by themselves.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io', 'kubectl get storageclass']
   seen: 'CSI Driver reconciliation failed {"controller": "driver", "error": "Driver.csi.ceph.io \"rook-ceph.rbd.csi.ceph.com\" not found"}'
   source: 'https://github.com/rook/rook/issues/17651'
 - says: 'CSIDriver.storage.k8s.io "{driver}" is invalid: spec{...}field is immutable'
   lasts: true
   means: 'CSIDriver {driver} exists with other settings, and Kubernetes does not let them be changed'
   cure: 'Delete CSIDriver {driver} and repeat the upgrade at once, which makes it again. Volumes that are mounted stay so; only new mounts wait until it is back.'
-  run: ['kubectl get csidriver {driver} -o yaml']
   seen: 'cannot patch "rbd.csi.ceph.com" with kind CSIDriver: CSIDriver.storage.k8s.io "rbd.csi.ceph.com" is invalid: spec.attachRequired: Invalid value: true: field is immutable'
   source: 'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/storage/validation/validation.go'
 - says: 'Failed to parse cluster info list under'
   lasts: true
   means: 'config.json in ConfigMap ceph-csi-config is no valid JSON, as after a change by hand, so the operator can add no cluster to it'
   cure: 'Save ConfigMap ceph-csi-config, delete it and restart ceph-csi-controller-manager, which writes it again from the ClientProfiles. Put entries of your own into ClientProfiles.'
-  run: ['kubectl -n {operator_ns} get configmap ceph-csi-config -o yaml', 'kubectl -n {operator_ns} get clientprofiles.csi.ceph.io']
   seen: 'Failed to parse cluster info list under "config.json" key {"controller": "clientprofile"}'
   source: 'https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go'
 - says: 'unrecognized feature gate: {gate}'
@@ -2043,7 +1826,6 @@ messages:
   lasts: true
   means: 'this side container does not know the function {gate} that it is told to switch on: its image belongs to another release than the operator'
   cure: 'Remove images of your own (ROOK_CSI_PROVISIONER_IMAGE, ROOK_CSI_SNAPSHOTTER_IMAGE and the like) from ConfigMap rook-ceph-operator-config or from rook-csi-operator-image-set-configmap, so that Rook takes those that fit.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o yaml', 'kubectl -n {operator_ns} get configmap rook-csi-operator-image-set-configmap -o yaml']
   seen: 'invalid argument "HonorPVReclaimPolicy=true" for "--feature-gates" flag: unrecognized feature gate: HonorPVReclaimPolicy'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/cmd/csi-provisioner/csi-provisioner.go'
 
@@ -2052,89 +1834,76 @@ messages:
   lasts: true
   means: 'the claim waits for node {node_name}, which is gone or where no CSI driver has registered'
   cure: 'If the node is gone for good, remove the annotation volume.kubernetes.io/selected-node from the claim, so that the scheduler chooses another. If it exists, look at its node plugin pods.'
-  run: ['kubectl get csinode', 'kubectl get nodes']
   seen: 'error generating accessibility requirements: CSINode for selected node "worker-1" not found'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go'
 - says: 'node "{node_name}" has no NodeID annotation'
   lasts: true
   means: 'the node plugin of the driver has not registered on node {node_name}'
   cure: 'Delete the node plugin pod on {node_name}, so that it registers again. If none runs there, add the missing toleration: CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config, from Rook 1.20 in the Driver resource.'
-  run: ['kubectl get csinode {node_name} -o yaml', 'kubectl -n {operator_ns} get pods -o wide']
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : node "worker-1" has no NodeID annotation'
   source: 'https://github.com/kubernetes-csi/external-attacher/issues/126'
 - says: 'PersistentVolume "{volume}" is marked for deletion'
   lasts: true
   means: 'PersistentVolume {volume} is being deleted, so no node gets it any more'
   cure: 'Set its reclaim policy to Retain at once if its data is still needed. Then end the pods that use it, let it go, and make a new PersistentVolume and claim with the same volumeHandle.'
-  run: ['kubectl get pv {volume} -o yaml']
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : PersistentVolume "pvc-1" is marked for deletion'
   source: 'https://github.com/kubernetes-csi/external-attacher/blob/master/pkg/controller/csi_handler.go'
 - says: 'Kubelet plugin registration hasn''t succeeded yet'
   lasts: true
   means: 'the kubelet of this node has not taken the CSI driver in, mostly since it keeps its files in another directory than the driver thinks'
   cure: 'Set the kubelet directory: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config; in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If it is right, restart the kubelet of this node.'
-  run: ['kubectl get csinode -o custom-columns=NODE:.metadata.name,DRIVERS:.spec.drivers[*].name']
   seen: 'F0814 00:55:19.223354 1 main.go:157] Kubelet plugin registration hasn''t succeeded yet, file=/var/lib/kubelet/plugins/rook-ceph.rbd.csi.ceph.com/registration doesn''t exist.'
   source: 'https://github.com/kubernetes-csi/node-driver-registrar/issues/143'
 - says: 'found CSI plugin {plugin} to not support node expansion'
   weak: true
   means: 'a volume has grown that needs no step on the node, as with CephFS, and some releases of Kubernetes report that as an error'
   cure: 'Ignore it if the pods run: the new size holds already. If new pods with this claim do not start, upgrade Kubernetes to its latest patch release.'
-  run: ['kubectl get pvc -A']
   seen: 'NodeExpandVolume.NodeExpandVolume failed for volume "pvc-1" : Expander.NodeExpand found CSI plugin kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com to not support node expansion'
   source: 'https://github.com/ceph/ceph-csi/issues/3929'
 - says: 'the PVC source not found for PVC {claim}'
   lasts: true
   means: 'the claim that {claim} copies does not exist in its namespace'
   cure: 'Delete {claim} and make it again with the right name in dataSource. Source and copy must lie in the same namespace.'
-  run: ['kubectl get pvc -A']
   seen: 'error getting handle for DataSource Type PersistentVolumeClaim by Name data-0: the PVC source not found for PVC data-1'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
 - says: 'claim in dataSource not bound or invalid'
   means: 'the claim to copy from is not bound yet'
   cure: 'Repair the source claim first: it is itself not bound. The copy is then made by itself.'
-  run: ['kubectl get pvc -A']
   seen: 'error getting handle for DataSource Type PersistentVolumeClaim by Name data-0: claim in dataSource not bound or invalid'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
 - says: 'new PVC request must be greater than or equal in size to the specified PVC data source'
   lasts: true
   means: 'the new claim asks for less space than the volume or snapshot that it copies'
   cure: 'Delete the claim and create it with at least the size of its source.'
-  run: ['kubectl get pvc -A']
   seen: 'error, new PVC request must be greater than or equal in size to the specified PVC data source, requested 1073741824 but source is 5368709120'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
 - says: 'error getting snapshot {snapshot} from api server'
   lasts: true
   means: 'VolumeSnapshot {snapshot}, from which the claim is to be made, cannot be read: mostly it does not exist in the namespace of the claim'
   cure: 'Make the claim again with the right name in dataSource, in the namespace of the VolumeSnapshot. If the end of the line says "forbidden", the provisioner lacks the right to read snapshots: apply common.yaml of your Rook release.'
-  run: ['kubectl get volumesnapshot -A']
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name nightly: error getting snapshot nightly from api server: volumesnapshots.snapshot.storage.k8s.io "nightly" not found'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
 - says: 'by Name {snapshot}: snapshot {again} is not Ready'
   means: 'VolumeSnapshot {snapshot}, from which the claim is to be made, is not ready yet'
   cure: 'Read the error in the status of the VolumeSnapshot and of its content, and cure that. The claim then goes on by itself.'
-  run: ['kubectl get volumesnapshot -A', 'kubectl get volumesnapshotcontent -o yaml']
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name nightly: snapshot nightly is not Ready'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
 - says: 'by Name {snapshot}: snapshot {again} is being deleted'
   lasts: true
   means: 'VolumeSnapshot {snapshot}, from which the claim is to be made, is being deleted'
   cure: 'Set deletionPolicy of its VolumeSnapshotContent to Retain at once if you need this state of the data. Then make a new VolumeSnapshotContent and VolumeSnapshot with the same snapshotHandle, or take another snapshot.'
-  run: ['kubectl get volumesnapshotcontent']
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name nightly: snapshot nightly is being deleted'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
 - says: 'which does not match driver name {driver}'
   lasts: true
   means: 'the claim names a VolumeAttributesClass that belongs to another driver than {driver}'
   cure: 'Name a VolumeAttributesClass whose driverName is {driver} in the claim, or remove volumeAttributesClassName from it.'
-  run: ['kubectl get volumeattributesclasses']
   seen: 'VAC gold referenced in PVC is for driver ebs.csi.aws.com which does not match driver name rook-ceph.rbd.csi.ceph.com'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
 - says: 'controller MODIFY_VOLUME capability is not reported'
   lasts: true
   means: 'the claim names a VolumeAttributesClass, and this CSI driver cannot change attributes of volumes'
   cure: 'Make the claim again without volumeAttributesClassName. If a policy adds it, take the class out of there.'
-  run: ['kubectl get volumeattributesclasses']
   seen: 'CSI driver does not support VolumeAttributesClass: controller MODIFY_VOLUME capability is not reported'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
 
@@ -2143,70 +1912,60 @@ messages:
   lasts: true
   means: '{count} VolumeSnapshotClasses of this driver are marked as default, so none is taken'
   cure: 'Leave the annotation snapshot.storage.kubernetes.io/is-default-class: "true" on one of them, or name the class in spec.volumeSnapshotClassName. Make the VolumeSnapshot again.'
-  run: ['kubectl get volumesnapshotclass -o yaml']
   seen: 'Failed to set default snapshot class with error 2 default snapshot classes were found'
   source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go'
 - says: 'dynamically provisioned while expecting a pre-provisioned one'
   lasts: true
   means: 'the VolumeSnapshot names a VolumeSnapshotContent that was made for another snapshot, not one made by hand'
   cure: 'Make a VolumeSnapshotContent of its own with the same snapshotHandle in spec.source, deletionPolicy: Retain, and this VolumeSnapshot in spec.volumeSnapshotRef. Then name that one.'
-  run: ['kubectl get volumesnapshotcontent -o yaml']
   seen: 'VolumeSnapshotContent is dynamically provisioned while expecting a pre-provisioned one'
   source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go'
 - says: 'volumesnapshot-as-source-protection in {count} resource instances'
   lasts: true
   means: 'VolumeSnapshots in this namespace are still marked as the source of a claim whose creation was given up'
   cure: 'Look that no claim is being made from a VolumeSnapshot in this namespace. Then remove the finalizer provisioner.storage.kubernetes.io/volumesnapshot-as-source-protection from its VolumeSnapshots; snapshots in Ceph are still deleted as their policy says.'
-  run: ['kubectl get volumesnapshot -A', 'kubectl get pvc -A']
   seen: 'Some content in the namespace has finalizers remaining: provisioner.storage.kubernetes.io/volumesnapshot-as-source-protection in 1 resource instances'
   source: 'https://github.com/kubernetes-csi/external-provisioner/issues/1507'
 - says: 'pvc-as-source-protection in {count} resource instances'
   lasts: true
   means: 'claims in this namespace wait for VolumeSnapshots of them that never got ready'
   cure: 'Delete the VolumeSnapshots whose readyToUse is not true; the snapshot-controller then frees the claims. If no VolumeSnapshot is left and a claim still hangs, remove its finalizer snapshot.storage.kubernetes.io/pvc-as-source-protection.'
-  run: ['kubectl get volumesnapshot -A', 'kubectl get pvc -A']
   seen: 'Some content in the namespace has finalizers remaining: snapshot.storage.kubernetes.io/pvc-as-source-protection in 2 resource instances'
   source: 'https://github.com/kubernetes-csi/external-snapshotter/issues/764'
 - says: 'volumesnapshot-bound-protection in {count} resource instances'
   lasts: true
   means: 'VolumeSnapshots in this namespace wait until their snapshots in Ceph are deleted, and that does not happen'
   cure: 'Let the snapshot-controller and the CSI controller pods run, and cure the error that the VolumeSnapshotContents tell. Only if the driver is gone for good, remove the finalizers by hand; the snapshots then stay in Ceph.'
-  run: ['kubectl get volumesnapshotcontent -o yaml', 'kubectl -n {operator_ns} get pods']
   seen: 'Some content in the namespace has finalizers remaining: snapshot.storage.kubernetes.io/volumesnapshot-bound-protection in 3 resource instances'
   source: 'https://github.com/kubernetes-csi/external-snapshotter/issues/349'
 - says: 'replication.storage.openshift.io/pvc-protection in {count} resource instances'
   lasts: true
   means: 'claims in this namespace are still protected by a VolumeReplication, which the CSI-Addons controller has not ended'
   cure: 'Let the CSI-Addons controller run and delete the VolumeReplications first. Look at their status if they hang: replication can be switched off only while the other site answers.'
-  run: ['kubectl get volumereplication -A']
   seen: 'Some content in the namespace has finalizers remaining: replication.storage.openshift.io/pvc-protection in 1 resource instances'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/finalizers.go'
 
 # Replication with CSI-Addons
 - says: 'PVC "{claim}" is not bound to any PV'
   means: 'claim {claim}, on which a job or a VolumeReplication is to work, has no volume yet'
-  cure: 'Look at the events of claim {claim}: they name the reason why it waits. The work is then tried again by itself.'
-  run: ['kubectl get pvc -A']
+  cure: 'Repair what keeps claim {claim} from being bound. The work is then tried again by itself.'
   seen: 'failed to get PVC: PVC "data" is not bound to any PV'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/pvc.go'
 - says: 'more than {count} PVCs match the given selector'
   lasts: true
   means: 'the selector of the VolumeGroupReplication fits more than {count} claims, which is all that one group may have'
   cure: 'Make the selector narrower and use several groups. The limit is max-group-pvcs in ConfigMap csi-addons-config; 100 is what was tested with Ceph.'
-  run: ['kubectl get pvc -A --show-labels']
   seen: 'more than 100 PVCs match the given selector'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/docs/csi-addons-config.md'
 - says: 'is different than the VolumeGroupReplicationClass driver'
   lasts: true
   means: 'the selector of the VolumeGroupReplication takes in claims of another CSI driver than its class is for'
   cure: 'Make the selector narrower, so that it fits only claims of the driver in provisioner of the VolumeGroupReplicationClass.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,CLAIM:.spec.claimRef.name,DRIVER:.spec.csi.driver']
   seen: 'driver (data) of PV for PVC rook-ceph.cephfs.csi.ceph.com is different than the VolumeGroupReplicationClass driver (rook-ceph.rbd.csi.ceph.com)'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/volumegroupreplication_controller.go'
 - says: 'no leader for the ControllerService of driver "{driver}"'
   means: 'no CSI-Addons container in the controller pods of {driver} leads'
   cure: 'Set deployCsiAddons: true in the Driver resource (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "true"), so that the controller pods of {driver} run the container csi-addons.'
-  run: ['kubectl -n {operator_ns} get pods']
   seen: 'no leader for the ControllerService of driver "rook-ceph.rbd.csi.ceph.com"'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/utils.go'
 - says: 'no leader for the ControllerService of driver'
@@ -2215,7 +1974,6 @@ messages:
   lasts: true
   means: 'CSI_ENABLE_CSIADDONS is off, so the CSI pods run without the container csi-addons'
   cure: 'Set CSI_ENABLE_CSIADDONS to "true" in ConfigMap rook-ceph-operator-config. The CSI pods then restart with that container.'
-  run: ['kubectl -n {operator_ns} get cm rook-ceph-operator-config -o yaml']
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS = true']
   seen: 'no leader for the ControllerService of driver "rook-ceph.rbd.csi.ceph.com"'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/utils.go'
@@ -2225,49 +1983,42 @@ messages:
   lasts: true
   means: 'Velero 1.14.0 gives up on a volume at once if its temporary pod cannot be scheduled, though the volume is only still being made'
   cure: 'Upgrade Velero to 1.14.1 or later, which waits. If it says so there as well, cure the reason at the end of the message, mostly taints or too few free nodes.'
-  run: ['kubectl get datauploads.velero.io -A']
   seen: 'found a dataupload velero/nightly-1 with expose error: Pod is unschedulable: 0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. mark it as cancel'
   source: 'https://github.com/velero-io/velero/issues/7898'
 - says: 'timeout on preparing data {direction}'
   lasts: true
   means: 'the temporary volume or pod with which Velero moves the data was not ready in time, 30 minutes by default'
   cure: 'Start the backup or restore again, and look meanwhile at pods and claims in the namespace of Velero: their events name the reason. For RBD set readOnly: true under backupPVC in the configuration of the node-agent, which spares a full copy. Only if the copy just takes long, raise --data-mover-prepare-timeout of the node-agent.'
-  run: ['kubectl get datauploads.velero.io,datadownloads.velero.io -A', 'kubectl get pvc -A']
   seen: 'timeout on preparing data upload'
   source: 'https://github.com/vmware-tanzu/velero/blob/main/pkg/controller/data_upload_controller.go'
 - says: 'daemonset pod not found in running state in node {node_name}'
   lasts: true
   means: 'no node-agent pod of Velero runs on node {node_name}, where the volume is mounted'
   cure: 'Install Velero with --use-node-agent if it has no DaemonSet node-agent. If it has one, add the tolerations that node {node_name} needs to it.'
-  run: ['kubectl get pods -A -l name=node-agent -o wide']
   seen: 'daemonset pod not found in running state in node worker-1'
   source: 'https://github.com/vmware-tanzu/velero/blob/main/pkg/nodeagent/node_agent.go'
 - says: 'because BackupStorageLocation {location} is in Unavailable status'
   lasts: true
   means: 'Velero cannot reach or read the bucket of BackupStorageLocation {location}'
   cure: 'Read status.message of {location}: it says whether the address, the certificate, the key or the bucket is wrong. For an object store of Rook set s3Url to its Service, s3ForcePathStyle: "true" and any region in spec.config.'
-  run: ['kubectl get backupstoragelocations.velero.io -A -o yaml']
   seen: 'backup can''t be created because BackupStorageLocation default is in Unavailable status.'
   source: 'https://github.com/vmware-tanzu/velero/blob/main/pkg/controller/backup_controller.go'
 - says: 'backup storage location {location} is currently in read-only mode'
   lasts: true
   means: 'BackupStorageLocation {location} is set to read only, as for a restore, so nothing is written or deleted there'
   cure: 'Set spec.accessMode of {location} to ReadWrite. Do that in one cluster only if several use the same bucket.'
-  run: ['kubectl get backupstoragelocations.velero.io -A']
   seen: 'backup can''t be created because backup storage location default is currently in read-only mode'
   source: 'https://github.com/vmware-tanzu/velero/blob/main/pkg/controller/backup_controller.go'
 - says: 'found existing data in storage location'
   lasts: true
   means: 'the place for the backups holds data already, but no repository that could be opened'
   cure: 'Look at the line before: it says why the repository there was not opened, mostly a changed password or missing rights to read. Put the old password back. Do not empty the place, as the backups lie there.'
-  run: ['kubectl get backuprepositories.velero.io -A -o yaml']
   seen: 'unable to get repository storage: found existing data in storage location'
   source: 'https://github.com/vmware-tanzu/velero/blob/main/pkg/repository/udmrepo/kopialib/repo_init.go'
 - says: 'PVC {claim} has no volume backing this claim'
   lasts: true
   means: 'claim {claim} is not bound, so there is nothing of it that could be backed up'
-  cure: 'Look at the events of the claim, or delete it if nobody needs it. To leave it out of backups give it the label velero.io/exclude-from-backup=true.'
-  run: ['kubectl get pvc -A']
+  cure: Repair what keeps the claim from being bound, or delete it if nobody needs it. To leave it out of backups give it the label velero.io/exclude-from-backup=true.
   seen: 'PVC default/data has no volume backing this claim'
   source: 'https://github.com/vmware-tanzu/velero/blob/main/pkg/util/kube/pvc_pv.go'
 
@@ -2276,54 +2027,46 @@ messages:
   lasts: true
   means: 'an earlier backup died while it held the lock of the restic repository'
   cure: 'Make sure that no other backup or restore works on this repository. Then set spec.restic.unlock of the ReplicationSource to a new word, such as the date: the next run takes stale locks away first.'
-  run: ['kubectl get replicationsources.volsync.backube,replicationdestinations.volsync.backube -A', 'kubectl get jobs -A']
   seen: 'unable to create lock in backend: repository is already locked exclusively by PID 48 on volsync-src-data-96mvk by  (UID 0, GID 0)'
   source: 'https://github.com/backube/volsync/issues/1042'
 - says: 'unable to open config file: Stat:'
   weak: true
   means: 'restic finds no repository at the place that RESTIC_REPOSITORY names, or cannot reach it'
   cure: 'Ignore it in the first backup, which makes the repository. Otherwise read the end of the line and correct address, bucket, folder or keys in the secret of the repository.'
-  run: ['kubectl get replicationsources.volsync.backube,replicationdestinations.volsync.backube -A']
   seen: 'Fatal: unable to open config file: Stat: Get "http://minio.example.com:9000/backup/?location=": dial tcp: lookup minio.example.com: no such host'
   source: 'https://github.com/backube/volsync/issues/1004'
 - says: 'wrong password or no key found'
   lasts: true
   means: 'RESTIC_PASSWORD in the secret is not the one with which the restic repository was made'
   cure: 'Put the old password back into the secret, from a backup of it. Without that password nobody can read these backups. If it is lost, let RESTIC_REPOSITORY name a new folder and keep the old one.'
-  run: ['kubectl get replicationsources.volsync.backube,replicationdestinations.volsync.backube -A']
   seen: 'Fatal: wrong password or no key found'
   source: 'https://github.com/restic/restic/blob/master/internal/repository/key.go'
 - says: 'lchown {path}: operation not permitted'
   lasts: true
   means: 'the pod that restores the files may not give them back to their owners'
   cure: 'Give the namespace the annotation volsync.backube/privileged-movers: "true", which lets the mover run as root. Or set moverSecurityContext of the ReplicationDestination to user and group of the application. Then restore again.'
-  run: ['kubectl get replicationsources.volsync.backube,replicationdestinations.volsync.backube -A']
   seen: 'ignoring error for /config: lchown /data/config: operation not permitted'
   source: 'https://github.com/onedr0p/home-ops/issues/5197'
 - says: 'unsupported copyMethod:'
   lasts: true
   means: 'the ReplicationSource or ReplicationDestination has no copyMethod, or one that its mover does not know'
   cure: 'Set copyMethod: Snapshot in the part of its mover (restic, rsyncTLS or rclone).'
-  run: ['kubectl get replicationsources.volsync.backube,replicationdestinations.volsync.backube -A']
   seen: 'unsupported copyMethod:  -- must be Direct, None, Clone, or Snapshot'
   source: 'https://github.com/backube/volsync/issues/1454'
 - says: 'check VolumeSnapshotClass name and ensure CSI driver supports volume snapshots'
   means: 'the snapshot that VolSync needs is not taken'
   cure: 'Read the error in the status of the VolumeSnapshot. Without any status the snapshot-controller does not run. Otherwise let volumeSnapshotClassName name the class of the driver that made the claim; RBD and CephFS have different ones.'
-  run: ['kubectl get volumesnapshot -A', 'kubectl get volumesnapshotclass']
   seen: 'waiting for VolumeSnapshot/volsync-data-src to bind; check VolumeSnapshotClass name and ensure CSI driver supports volume snapshots'
   source: 'https://github.com/backube/volsync/blob/main/internal/controller/volumehandler/volumehandler.go'
 - says: 'waiting for replicationdestination to have latestImage'
   means: 'the claim is filled from a ReplicationDestination that has not restored anything yet'
   cure: 'Look at the ReplicationDestination and at the log of its mover pod. With trigger.manual it starts only when that word is set or changed. The claim then goes on by itself.'
-  run: ['kubectl get replicationsources.volsync.backube,replicationdestinations.volsync.backube -A']
   seen: 'Unable to populate volume, waiting for replicationdestination to have latestImage'
   source: 'https://github.com/backube/volsync/blob/main/internal/controller/volumepopulator_controller.go'
 - says: 'to be assigned to {service}; ensure the proper serviceType was specified'
   lasts: true
   means: '{service}, through which VolSync receives the data, gets no address: the cluster has nothing that serves load balancers'
   cure: 'Set serviceType: ClusterIP in the ReplicationDestination if both ends are in this cluster or joined by a tunnel. Otherwise install a load balancer such as MetalLB.'
-  run: ['kubectl get svc -A']
   seen: 'waiting for an address to be assigned to Service/volsync-rsync-tls-dst-data; ensure the proper serviceType was specified'
   source: 'https://github.com/backube/volsync/blob/main/internal/controller/mover/rsynctls/mover.go'
 
@@ -2332,63 +2075,54 @@ messages:
   lasts: true
   means: 'the container runtime of this node gives block devices to root only, and CDI does not run as root'
   cure: 'Set device_ownership_from_security_context = true on all nodes: for containerd in the plugin io.containerd.grpc.v1.cri (from 2.0 io.containerd.cri.v1.runtime) of config.toml, for CRI-O under [crio.runtime]. Restart the runtime; the import is repeated by itself.'
-  run: ['kubectl get datavolumes.cdi.kubevirt.io -A', 'kubectl get nodes -o wide']
   seen: 'error determining if block device exists: exit status 1, blockdev: cannot open /dev/cdi-block-volume: Permission denied'
   source: 'https://github.com/kubevirt/containerized-data-importer/blob/main/doc/block_cri_ownership_config.md'
 - says: 'open /data/disk.img: permission denied'
   lasts: true
   means: 'the folder of the volume does not belong to user 107, as whom CDI writes the disk, and its driver does not hand volumes over to groups'
   cure: 'Use a StorageClass whose CSIDriver has fsGroupPolicy: File, as those of Rook have. For NFS or folders of a node give the folder to user and group 107.'
-  run: ['kubectl get csidriver -o custom-columns=NAME:.metadata.name,FSGROUP:.spec.fsGroupPolicy', 'kubectl get datavolumes.cdi.kubevirt.io -A']
   seen: 'Unable to transfer source data to target file: could not open file "/data/disk.img": open /data/disk.img: permission denied'
   source: 'https://github.com/kubevirt/containerized-data-importer/issues/2523'
 - says: 'scratch space required and none found'
   weak: true
   means: 'the disk image is unpacked in a second, temporary volume, which is not there yet'
   cure: 'Wait: the import starts anew with it. If the claim whose name ends in -scratch stays Pending, set spec.config.scratchSpaceStorageClass of the CDI resource to a StorageClass that makes filesystem volumes.'
-  run: ['kubectl get pvc -A', 'kubectl get datavolumes.cdi.kubevirt.io -A']
   seen: 'scratch space required and none found'
   source: 'https://github.com/kubevirt/containerized-data-importer/issues/3160'
 - says: 'no accessMode specified in StorageProfile {profile}'
   lasts: true
   means: 'CDI does not know which access modes StorageClass {profile} offers, and the DataVolume names none'
   cure: 'Write accessModes and volumeMode into spec.storage of the DataVolume, for RBD ReadWriteMany with Block. Or write them once into spec.claimPropertySets of StorageProfile {profile}.'
-  run: ['kubectl get storageprofiles.cdi.kubevirt.io {profile} -o yaml']
   seen: 'no accessMode specified in StorageProfile rook-ceph-block'
   source: 'https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/controller/datavolume/util.go'
 - says: 'target resources requests storage size is smaller than the source'
   lasts: true
   means: 'the new disk is to be smaller than the one that it copies'
   cure: 'Make the DataVolume again with at least the size of its source, or leave the size out of spec.storage.'
-  run: ['kubectl get pvc -A']
   seen: 'The clone doesn''t meet the validation requirements: target resources requests storage size is smaller than the source'
   source: 'https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/controller/common/util.go'
 - says: 'Failed to find VM disk image file in the container image'
   lasts: true
   means: 'the container image holds no disk of a virtual machine: CDI looks in its folder /disk'
   cure: 'Build the image with the disk in /disk ("FROM scratch" and "ADD --chown=107:107 disk.qcow2 /disk/"), or name a containerdisk.'
-  run: ['kubectl get datavolumes.cdi.kubevirt.io -A']
   seen: 'Unable to transfer source data to scratch space: Failed to read registry image: Failed to find VM disk image file in the container image'
   source: 'https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/importer/transport.go'
 - says: 'expected status code {wanted}, got {code}. Status:'
   lasts: true
   means: 'the server of the disk image answers with code {code} instead of the file'
   cure: 'Open the address in spec.source.http.url of the DataVolume from inside the cluster. With 404 it has moved; with 401 or 403 name the keys in secretRef.'
-  run: ['kubectl get datavolumes.cdi.kubevirt.io -A']
   seen: 'Unable to connect to http data source: expected status code 200, got 404. Status: 404 Not Found'
   source: 'https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/importer/http-datasource.go'
 - says: 'that already finished uploading'
   lasts: true
   means: 'an image was already loaded into this claim, and each takes only one'
   cure: 'Delete the DataVolume and load the image again under the same name, or take a new name. Look first that no virtual machine uses the disk.'
-  run: ['kubectl get datavolumes.cdi.kubevirt.io -A']
   seen: 'rejecting Upload Request for PVC vm-disk that already finished uploading'
   source: 'https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/uploadproxy/uploadproxy.go'
 - says: 'bootc image detected'
   lasts: true
   means: 'the container image is a whole operating system (bootc), not a disk of a virtual machine'
   cure: 'Make a disk of it first with bootc-image-builder, then import that qcow2 file.'
-  run: ['kubectl get datavolumes.cdi.kubevirt.io -A']
   seen: 'bootc image detected: this image contains an ostree-based bootable OS (containers.bootc=1 or ostree.bootable=1) and cannot be imported as a regular container disk'
   source: 'https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/importer/transport.go'
 
@@ -2397,14 +2131,12 @@ messages:
   lasts: true
   means: 'this node lacks the program that mounts volumes of this kind, mostly that of NFS'
   cure: 'Install nfs-common (Debian, Ubuntu) or nfs-utils (others) on all nodes; for SMB cifs-utils. The pod goes on by itself.'
-  run: ['kubectl get nodes -o wide']
   seen: 'mount: /var/lib/kubelet/pods/1/volumes/kubernetes.io~nfs/data: bad option; for several filesystems (e.g. nfs, cifs) you might need a /sbin/mount.<type> helper program.'
   source: 'https://github.com/util-linux/util-linux/blob/master/libmount/src/context_mount.c'
 - says: 'invalid role name "{role}"'
   lasts: true
   means: 'Vault has no role {role} for logins from Kubernetes'
   cure: 'Create role {role} in the auth method of Vault that the configuration names, or correct the role there: vaultRole in the key store ConfigMap of the CSI driver, VAULT_AUTH_KUBERNETES_ROLE in spec.security.kms of the CephCluster.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'failed connecting to Vault: failed to get the authentication token: Error making API request. URL: PUT https://vault.example.com:8200/v1/auth/kubernetes/login Code: 400. Errors: * invalid role name "csi-kubernetes"'
   source: 'https://github.com/red-hat-storage/ocs-ci/issues/5825'
 
@@ -2413,69 +2145,59 @@ messages:
   lasts: true
   means: 'the PersistentVolume was made by hand and does not say that it is, so the CephFS driver takes it for one of its oldest kind'
   cure: 'Make it again with staticVolume: "true", clusterID, fsName and rootPath in spec.csi.volumeAttributes, and a volumeHandle of its own; the folder in Ceph is not touched. To use an existing CSI volume a second time, take clusterID, fsName and its subvolumePath as rootPath from there.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,HANDLE:.spec.csi.volumeHandle,ATTRIBUTES:.spec.csi.volumeAttributes']
   seen: 'MountVolume.MountDevice failed for volume "site" : rpc error: code = Internal desc = missing required field monitors'
   source: 'https://github.com/rook/rook/issues/11504'
 - says: 'missing required field {field}'
   means: '{field} is missing in the StorageClass of CephFS, or in volumeAttributes of a PersistentVolume that was made by hand'
   cure: 'Recreate the StorageClass with {field}. In a PersistentVolume made by hand clusterID, rootPath and staticVolume: "true" must stand in spec.csi.volumeAttributes.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = missing required field fsName'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go'
 - says: 'missing or empty fsName'
   lasts: true
   means: 'the VolumeGroupSnapshotClass of CephFS does not name the filesystem'
   cure: 'Recreate the VolumeGroupSnapshotClass with parameter fsName set to the name of the CephFilesystem, then make the VolumeGroupSnapshot again.'
-  run: ['kubectl get volumegroupsnapshotclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = missing or empty fsName'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/groupcontrollerserver.go'
 - says: 'empty datapool name to provision volume from'
   lasts: true
   means: 'dataPool stands in the StorageClass, but is empty'
   cure: 'Recreate the StorageClass with the name of an erasure coded pool in dataPool, or leave the parameter out.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = empty datapool name to provision volume from'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go'
 - says: 'empty imageFeatures parameter'
   lasts: true
   means: 'imageFeatures stands in the StorageClass, but is empty'
   cure: 'Recreate the StorageClass with imageFeatures: layering, or leave the parameter out.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = empty imageFeatures parameter'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go'
 - says: 'desc = invalid encryption type'
   lasts: true
   means: 'encryptionType of the StorageClass is a word that ceph-csi does not know'
   cure: 'Recreate the StorageClass with encryptionType: block for RBD or file for CephFS.'
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,ENCRYPTED:.parameters.encrypted,TYPE:.parameters.encryptionType']
   seen: 'rpc error: code = InvalidArgument desc = invalid encryption type'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/encryption.go'
 - says: 'backingSnapshot option requires snapshot volume source'
   lasts: true
   means: 'the StorageClass makes only views of snapshots, but the claim names no snapshot'
   cure: 'Name a StorageClass without backingSnapshot in the claim, or a VolumeSnapshot in its dataSource with ReadOnlyMany.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = backingSnapshot option requires snapshot volume source'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go'
 - says: 'desc = block volume not supported'
   lasts: true
   means: 'the claim wants a raw block device, and CephFS has only folders'
   cure: 'Make the claim again with volumeMode: Filesystem, or with a StorageClass of RBD.'
-  run: ['kubectl get storageclass']
   seen: 'rpc error: code = Unimplemented desc = block volume not supported'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/validator.go'
 - says: 'key rotation not supported for unencrypted device'
   lasts: true
   means: 'a job changes the keys of a volume that is not encrypted'
   cure: 'Remove the annotation keyrotation.csiaddons.openshift.io/schedule from such claims, their namespace or StorageClass, so that no more jobs fail. The volume is well.'
-  run: ['kubectl get encryptionkeyrotationcronjobs.csiaddons.openshift.io -A']
   seen: 'rpc error: code = Internal desc = key rotation not supported for unencrypted device'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/encryption.go'
 - says: 'is already part of volume group'
   lasts: true
   means: 'an RBD image can be in one group only, and this one is in another already, as of a group snapshot or a VolumeGroupReplication'
   cure: 'Look which VolumeGroupSnapshot or VolumeGroupReplication also takes in the claim, and change the labels of the claim or one of the selectors, so that it fits only one.'
-  run: ['kubectl get volumegroupsnapshot,volumegroupreplication -A']
   seen: 'image "replicapool/csi-vol-1" is already part of volume group "csi-vol-group-1"'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/group.go'
 
@@ -2484,14 +2206,12 @@ messages:
   lasts: true
   means: 'the pods of ceph-csi need ConfigMap ceph-config with a ceph.conf, which its manifests do not bring'
   cure: 'Apply examples/ceph-conf.yaml of ceph-csi in the namespace of these pods; they start by themselves.'
-  run: ['kubectl get configmap -A --field-selector metadata.name=ceph-config']
   seen: 'MountVolume.SetUp failed for volume "ceph-config" : configmap "ceph-config" not found'
   source: 'https://github.com/ceph/ceph-csi/issues/3285'
 - says: 'failed to write ceph configuration file (open /etc/ceph/ceph.conf: read-only file system)'
   lasts: true
   means: 'image and manifests of ceph-csi are of different releases: these mount a ceph.conf, which that image wants to write itself'
   cure: 'Take image and manifests, or the chart, of the same release of ceph-csi.'
-  run: ['kubectl get daemonset,deploy -A -o wide']
   seen: 'F0304 12:23:20.689566 1 cephcsi.go:217] failed to write ceph configuration file (open /etc/ceph/ceph.conf: read-only file system)'
   source: 'https://github.com/ceph/ceph-csi/issues/2918'
 - says: 'failed to get node "{node_name}" information: nodes{...}is forbidden'
@@ -2505,7 +2225,6 @@ messages:
   lasts: true
   means: 'the kubelet of this node still looks after a volume of a pod whose folder is half removed, so the pod does not end'
   cure: 'Look with "findmnt" on the node that nothing is mounted below the folder in the message. Then restart the kubelet of this node; running pods go on. If it comes back, upgrade Kubernetes.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
   seen: 'kubernetes.io/csi: unmounter failed to load volume data file [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount]: kubernetes.io/csi: failed to open volume data file [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/vol_data.json]: open /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/vol_data.json: no such file or directory'
   source: 'https://github.com/kubernetes/kubernetes/issues/101378'
 
@@ -2519,35 +2238,30 @@ messages:
 - says: 'pod {pod} using PersistentVolumeClaim {claim}'
   means: 'the disk {claim} cannot be copied while pod {pod} uses it'
   cure: 'Shut down the virtual machine or pod; the copy then begins by itself. To copy it while it runs, take a VolumeSnapshot and make the DataVolume from that.'
-  run: ['kubectl get datavolumes.cdi.kubevirt.io -A', 'kubectl get volumesnapshotclass']
   seen: 'pod default/virt-launcher-vm1-zx9mj using PersistentVolumeClaim vm1-disk'
   source: 'https://github.com/kubevirt/containerized-data-importer/issues/2829'
 - says: 'no clone token'
   lasts: true
   means: 'the DataVolume was made while the webhooks of CDI did not answer, so it lacks the proof that its source may be copied'
   cure: 'Look that the pod cdi-apiserver runs and its webhooks exist. Then delete the DataVolume and make it again.'
-  run: ['kubectl get mutatingwebhookconfigurations', 'kubectl get pods -A -l cdi.kubevirt.io=cdi-apiserver']
   seen: 'error syncing ''default/ubuntu-1604-block'': no clone token'
   source: 'https://github.com/kubevirt/containerized-data-importer/issues/1126'
 - says: 'is marked for deletion, cannot be part of VolumeReplication'
   lasts: true
   means: 'the claim that is to be replicated is being deleted'
   cure: 'Set the reclaim policy of its PersistentVolume to Retain at once if its data is still needed. Otherwise delete the VolumeReplication too.'
-  run: ['kubectl get pvc -A', 'kubectl get volumereplication -A']
   seen: 'PVC "data" is marked for deletion, cannot be part of VolumeReplication'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/pvc.go'
 - says: 'is not ready for operation {operation}'
   in: [csi-, rook-ceph., ceph-csi]
   means: 'CephFS still copies data into this subvolume, or gave the copy up, so it takes no other order ({operation})'
   cure: 'Wait until "ceph fs clone status <filesystem> <subvolume> csi" says complete; the request is repeated by itself. If it says failed and the claim is still Pending, delete the claim and make it again.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls', 'kubectl get pvc -A']
   seen: 'rados: ret=-11, Resource temporarily unavailable: "subvolume ''csi-vol-1'' is not ready for operation snap-create"'
   source: 'https://github.com/ceph/ceph/blob/main/src/pybind/mgr/volumes/fs/operations/versions/subvolume_v1.py'
 - says: 'is removed and has only snapshots retained'
   weak: true
   means: 'the CephFS volume was deleted, and only its snapshots are left'
   cure: 'Make a new claim from one of its VolumeSnapshots to get the data back. The rest goes by itself when the last VolumeSnapshot is deleted.'
-  run: ['kubectl get volumesnapshot,volumesnapshotcontent -A']
   seen: 'rados: ret=-2, No such file or directory: "subvolume ''csi-vol-1'' is removed and has only snapshots retained"'
   source: 'https://github.com/ceph/ceph/blob/main/src/pybind/mgr/volumes/fs/operations/versions/subvolume_v2.py'
 - says: 'cannot patch resource "persistentvolumeclaims/status"'
@@ -2561,91 +2275,78 @@ messages:
   lasts: true
   means: 'a class names its secret with a placeholder, and that gives no valid name here'
   cure: 'Recreate the StorageClass or VolumeSnapshotClass with the plain name of the secret, as Rook''s examples have it: rook-csi-rbd-provisioner and rook-csi-rbd-node, for CephFS rook-csi-cephfs-provisioner and rook-csi-cephfs-node.'
-  run: ['kubectl get storageclass,volumesnapshotclass -o yaml']
   seen: '"${pvc.annotations[''team'']}" resolved to "" which is not a valid secret name'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
 - says: 'is not in allowed topologies'
   lasts: true
   means: 'the pod shall run on a node whose zone is not among allowedTopologies of the StorageClass'
   cure: 'Let the pod run in one of these zones with a nodeAffinity, or recreate the StorageClass with allowedTopologies that take in the zone of this node.'
-  run: ['kubectl get storageclass -o yaml', 'kubectl get csinode -o yaml']
   seen: 'error generating accessibility requirements: selected node ''"worker-1"'' topology ''map[topology.rook-ceph.rbd.csi.ceph.com/zone:c]'' is not in allowed topologies: [map[topology.rook-ceph.rbd.csi.ceph.com/zone:a]]'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go'
 - says: 'PVC {claim} is in phase {phase} and is not bound to a volume'
   lasts: true
   means: 'claim {claim} is not bound, so there is nothing of it that could be backed up'
-  cure: 'Look at the events of the claim, or delete it if nobody needs it. To leave it out of backups give it the label velero.io/exclude-from-backup=true.'
-  run: ['kubectl get pvc -A']
+  cure: Repair what keeps the claim from being bound, or delete it if nobody needs it. To leave it out of backups give it the label velero.io/exclude-from-backup=true.
   seen: 'PVC default/data is in phase Pending and is not bound to a volume'
   source: 'https://github.com/vmware-tanzu/velero/blob/main/pkg/util/kube/pvc_pv.go'
 - says: 'because the exposing pod {pod} is in abnormal status for reason'
   lasts: true
   means: 'the pod {pod}, with which Velero moves the data of a volume, could not start'
   cure: 'Cure the reason at the end of the line: for image errors let the nodes pull the image of Velero. Then start the backup or restore again.'
-  run: ['kubectl get datauploads.velero.io,datadownloads.velero.io -A']
   seen: 'Cancel dataupload because the exposing pod velero/nightly-1 is in abnormal status for reason Container 1 in Pod velero/nightly-1 is in pull image failed with reason ImagePullBackOff'
   source: 'https://github.com/vmware-tanzu/velero/blob/main/pkg/controller/data_upload_controller.go'
 - says: 'secret is missing field: {field}'
   lasts: true
   means: 'the secret that a ReplicationSource or ReplicationDestination names has no key {field}'
   cure: 'Add {field} to that secret. restic needs RESTIC_REPOSITORY and RESTIC_PASSWORD, and for S3 also AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.'
-  run: ['kubectl get replicationsources.volsync.backube,replicationdestinations.volsync.backube -A']
   seen: 'secret is missing field: RESTIC_PASSWORD'
   source: 'https://github.com/backube/volsync/blob/main/internal/controller/utils/utils.go'
 - says: 'must be provided when destinationPVC is not'
   lasts: true
   means: 'the ReplicationDestination names no claim to fill, and does not say how large a new one shall be or how it is used'
   cure: 'Set capacity and accessModes in the part of its mover, with at least the size of the source, or name an existing claim in destinationPVC.'
-  run: ['kubectl get replicationsources.volsync.backube,replicationdestinations.volsync.backube -A']
   seen: 'capacity must be provided when destinationPVC is not'
   source: 'https://github.com/backube/volsync/blob/main/internal/controller/volumehandler/volumehandler.go'
 - says: 'No eligible snapshots found'
   weak: true
   means: 'the restic repository has no backup that fits restoreAsOf and previous of the ReplicationDestination, so nothing was restored'
   cure: 'Look that RESTIC_REPOSITORY names the folder of the right application and that a backup was made there. Remove restoreAsOf and previous to take the latest one. For a new application without any backup this is normal. Set trigger.manual to a new word to try again.'
-  run: ['kubectl get replicationsources.volsync.backube,replicationdestinations.volsync.backube -A']
   seen: 'No eligible snapshots found'
   source: 'https://github.com/backube/volsync/issues/1004'
 - says: 'PVC Spec is not valid - missing storage size'
   lasts: true
   means: 'the DataVolume does not say how large the disk shall be, and CDI cannot find that out from its source'
   cure: 'Set resources.requests.storage in spec.storage of the DataVolume.'
-  run: ['kubectl get datavolumes.cdi.kubevirt.io -A']
   seen: 'PVC Spec is not valid - missing storage size'
   source: 'https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/controller/datavolume/util.go'
 - says: 'Failed to get snapshot class {class} for snapshot content'
   lasts: true
   means: 'VolumeSnapshotClass {class}, with which the snapshot was taken, no longer exists'
   cure: 'Create VolumeSnapshotClass {class} again with the same driver, clusterID and secret; the snapshots then go on by themselves.'
-  run: ['kubectl get volumesnapshotclass', 'kubectl get volumesnapshotcontent']
   seen: 'Failed to get snapshot class csi-rbdplugin-snapclass for snapshot content snapcontent-1: volumesnapshotclass.snapshot.storage.k8s.io "csi-rbdplugin-snapclass" not found'
   source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/sidecar-controller/snapshot_controller.go'
 - says: 'ERROR: Pre-shared key not found'
   lasts: true
   means: 'the secret in keySecret has no psk.txt, by which the two ends of VolSync know each other'
   cure: 'Copy the secret that the ReplicationDestination names in status.rsyncTLS.keySecret to the namespace of the source, and name it in keySecret there. Both ends need the very same key.'
-  run: ['kubectl get replicationsources.volsync.backube,replicationdestinations.volsync.backube -A']
   seen: 'ERROR: Pre-shared key not found - /keys/psk.txt'
   source: 'https://github.com/backube/volsync/blob/main/mover-rsync-tls/client.sh'
 - says: 'Filesystem must be larger than 300M'
   lasts: true
   means: 'the volume is smaller than 300 MB, and mkfs.xfs makes no file system on less'
   cure: 'Make the claim anew with 1Gi or more; the present one holds no data yet, since it was never formatted. Or use a StorageClass with csi.storage.k8s.io/fstype: ext4.'
-  run: ['kubectl get pvc -A']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = exit status 1, stderr: Filesystem must be larger than 300MB.'
   source: https://github.com/xfs/xfsprogs-dev/blob/master/mkfs/xfs_mkfs.c
 - says: 'Please run ''e2fsck -f {device}'' first'
   lasts: true
   means: 'the ext4 file system of the volume must be checked before it can grow'
   cure: 'Stop all pods that use the volume, so that it is mounted nowhere. Take a snapshot, map the image on one node, run e2fsck -f on it, unmap it, and start the pods again.'
-  run: ['kubectl get pv -o custom-columns=PV:.metadata.name,CLAIM:.spec.claimRef.name,POOL:.spec.csi.volumeAttributes.pool,IMAGE:.spec.csi.volumeAttributes.imageName']
   seen: 'resize of device /dev/rbd2 failed: exit status 1. resize2fs output: resize2fs 1.46.5 (30-Dec-2021) Please run ''e2fsck -f /dev/rbd2'' first.'
   source: https://github.com/tytso/e2fsprogs/blob/master/resize/main.c
 - says: 'resize2fs: Permission denied to resize filesystem'
   lasts: true
   means: 'the kernel refuses to grow the mounted ext4 file system, mostly because it has noted errors in it'
   cure: 'Stop all pods that use the volume, so that it is mounted nowhere. Take a snapshot, map the image on one node, run e2fsck -f on it, unmap it, and start the pods again: the file system then grows by itself.'
-  run: ['kubectl get pv -o custom-columns=PV:.metadata.name,CLAIM:.spec.claimRef.name,POOL:.spec.csi.volumeAttributes.pool,IMAGE:.spec.csi.volumeAttributes.imageName']
   seen: 'resize of device /dev/drbd1033 failed: exit status 1. resize2fs output: resize2fs 1.46.5 (30-Dec-2021) resize2fs: Permission denied to resize filesystem'
   source: https://github.com/deckhouse/deckhouse/issues/3610
 - says: 'already mounted or mount point busy'
@@ -2659,7 +2360,6 @@ messages:
   lasts: true
   means: 'the file system on the volume is damaged, as happens when two nodes wrote to it or writes were lost'
   cure: 'Stop all pods that use the volume, so that it is mounted nowhere, and take a snapshot. Map the image on one node and let xfs_repair -n or e2fsck -n tell what is broken. Repair it only after that, and look in lost+found.'
-  run: ['kubectl get pv -o custom-columns=PV:.metadata.name,CLAIM:.spec.claimRef.name,POOL:.spec.csi.volumeAttributes.pool,IMAGE:.spec.csi.volumeAttributes.imageName']
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/x/globalmount: mount(2) system call failed: Structure needs cleaning.'
   source: https://github.com/util-linux/util-linux/blob/master/libmount/src/context_mount.c
 - says: 'unknown filesystem type ''{fs}'''
@@ -2673,7 +2373,6 @@ messages:
   lasts: true
   means: 'the node got the volume read-only, but the pod wants to write: the image is the secondary copy of a mirror, or the disk behind it is locked'
   cure: 'For a mirrored image see with "rbd mirror image status" which cluster is primary, and promote the image here only if the other one is demoted or lost for good. Otherwise see why the disk is read-only (blockdev --getro, dmesg).'
-  run: ['kubectl get pv -o custom-columns=PV:.metadata.name,CLAIM:.spec.claimRef.name,POOL:.spec.csi.volumeAttributes.pool,IMAGE:.spec.csi.volumeAttributes.imageName']
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/x/globalmount: /dev/rbd3 is write-protected but explicit read-write mode requested.'
   source: https://github.com/util-linux/util-linux/blob/master/libmount/src/context_mount.c
 - says: 'New size results in too many block group descriptors'
@@ -2695,7 +2394,6 @@ messages:
   lasts: true
   means: 'this is MicroK8s, whose kubelet does not work in /var/lib/kubelet, and the CSI driver was not told so'
   cure: 'Set the directory of the kubelet to /var/snap/microk8s/common/var/lib/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart). The pods follow by themselves.'
-  run: ['kubectl -n {operator_ns} get operatorconfigs.csi.ceph.io,configmap/rook-ceph-operator-config -o yaml']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = InvalidArgument desc = staging path /var/snap/microk8s/common/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount does not exist on node'
   source: https://github.com/rook/rook/issues/12219
 - says: 'desc = staging path {path} does not exist on node'
@@ -2704,7 +2402,6 @@ messages:
   lasts: true
   means: 'this is MicroK8s, whose kubelet does not work in /var/lib/kubelet, and the CSI driver was not told so'
   cure: 'Set ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart) to /var/snap/microk8s/common/var/lib/kubelet. The CSI pods follow by themselves.'
-  run: ['kubectl -n {operator_ns} get cm rook-ceph-operator-config -o yaml']
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH = /var/snap/microk8s/common/var/lib/kubelet']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = InvalidArgument desc = staging path /var/snap/microk8s/common/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount does not exist on node'
   source: 'https://github.com/rook/rook/issues/12219'
@@ -2719,76 +2416,65 @@ messages:
   lasts: true
   means: 'encryptionPassphrase in the secret is not the one with which this volume was made, so its own key cannot be read'
   cure: 'Do not format or recreate anything: the data are whole. Put the old value of encryptionPassphrase back into the secret that the key store names (type metadata), from a backup or from the configuration tool that wrote it. Volumes that were made since then need the new value, so give each StorageClass a secret of its own.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'rpc error: code = Internal desc = failed to get passphrase for volume: failed to decrypt DEK: cipher: message authentication failed'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/kms/secretskms.go
 - says: 'unknown mounter type: "{type}", please specify mounter type'
   lasts: true
   means: 'mapOptions or unmapOptions of the StorageClass has a colon in an option, and ceph-csi takes {type} before it for the kind of the driver'
   cure: 'Make the StorageClass again with krbd: in front of all options (for example krbd:read_from_replica=localize,crush_location=zone:a). Volumes that exist already carry the old text in volumeAttributes of their PersistentVolume.'
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,MAP:.parameters.mapOptions,UNMAP:.parameters.unmapOptions']
   seen: 'rpc error: code = Internal desc = unknown mounter type: "read_from_replica=localize,crush_location=zone", please specify mounter type'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/rbd_attach.go
 - says: 'unknown mounter ''{mounter}''. Valid options are'
   lasts: true
   means: 'parameter mounter of the CephFS StorageClass is {mounter}, which ceph-csi does not know'
   cure: 'Make the StorageClass again with mounter kernel or fuse, or without it, and then the waiting claims.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = unknown mounter ''ceph''. Valid options are ''fuse'' and ''kernel'''
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go
 - says: 'stripeUnit must be specified when stripeCount is specified'
   lasts: true
   means: 'the StorageClass has stripeCount without stripeUnit'
   cure: 'Make the StorageClass again with both parameters or with neither, and then the waiting claims.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = stripeUnit must be specified when stripeCount is specified'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go
 - says: 'stripeCount must be specified when stripeUnit is specified'
   lasts: true
   means: 'the StorageClass has stripeUnit without stripeCount'
   cure: 'Make the StorageClass again with both parameters or with neither, and then the waiting claims.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = stripeCount must be specified when stripeUnit is specified'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go
 - says: 'desc = image is in primary state'
   lasts: true
   means: 'a VolumeReplication asks to copy this image anew from the other site (resync), but the image is the primary one here'
   cure: 'Find out which site has the data that count, before anything is overwritten. Then set replicationState of the VolumeReplication here to secondary, which demotes the image; only after that resync.'
-  run: ['kubectl get volumereplications.replication.storage.openshift.io -A']
   seen: 'failed to resync volume: rpc error: code = InvalidArgument desc = image is in primary state'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/replication.go
 - says: 'scheduling is only supported for snapshot mode'
   lasts: true
   means: 'the VolumeReplicationClass has schedulingInterval, but mirrors by journal, which needs no schedule'
   cure: 'Remove schedulingInterval and schedulingStartTime from the VolumeReplicationClass, or set mirroringMode to snapshot there. The class must be made again, since its parameters are fixed.'
-  run: ['kubectl get volumereplicationclasses.replication.storage.openshift.io -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = scheduling is only supported for snapshot mode'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/replication.go
 - says: 'computed topology label prefix "{prefix}" for node exceeds length limits'
   lasts: true
   means: 'the name of the CSI driver is too long for topology labels: {prefix} has more than 63 characters'
   cure: 'Switch topology off for this driver, or install it in a namespace (or under a name) that is shorter. Volumes keep the name of the driver that made them, so do not rename a driver in use.'
-  run: ['kubectl get csidrivers']
   seen: 'computed topology label prefix "topology.a-very-long-name-of-a-namespace-for-storage.rbd.csi.ceph.com" for node exceeds length limits'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/topology.go
 - says: 'timestamp read from file does not match what was written'
   in: [csi-, rook-ceph., ceph-csi, VolumeConditionAbnormal, Pod]
   means: 'the check of ceph-csi reads other data from the volume than it wrote a moment ago: Ceph or the mount on this node does not work rightly'
   cure: 'Stop writing programs on this volume if you can, and look at ceph health detail and at the kernel log of the node. Move the pod to another node, which mounts the volume anew; compare the data with a backup before you go on.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail']
   seen: 'volume condition abnormal: timestamp read from file does not match what was written'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/health-checker/filechecker.go
 - says: 'does not have the encrypted inode flag set. Encryption init must have failed'
   lasts: true
   means: 'the volume shall be encrypted file by file, but its folder was made without encryption, since an earlier first mount broke off'
   cure: 'If the claim is new and empty, delete it and make it again. If it holds data, mount nothing over it: take a snapshot first, then copy the data into a new encrypted claim.'
-  run: ['kubectl get pvc -A']
   seen: 'file encryption setup for volume failed: path /var/lib/kubelet/plugins/x/globalmount/ceph-csi-encrypted does not have the encrypted inode flag set. Encryption init must have failed'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/fscrypt/fscrypt.go
 - says: 'desc = Quiesce operation is in progress'
   means: 'CephFS still halts writing for another group snapshot of these volumes'
   cure: 'Wait: the snapshot controller tries again by itself. If it never ends, see with "ceph fs quiesce FS --query" which set hangs, mostly because a client does not answer.'
-  run: ['kubectl get volumegroupsnapshots -A']
   seen: 'Failed to create group snapshot content: rpc error: code = Internal desc = Quiesce operation is in progress'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/groupcontrollerserver.go
 - says: 'could not insert ''{module}'': Operation not permitted'
@@ -2805,7 +2491,6 @@ messages:
   releases: 'rook <1.20'
   means: 'the CephFS driver is switched off, so no node can mount volumes of CephFS'
   cure: 'Set ROOK_CSI_ENABLE_CEPHFS to "true" in ConfigMap rook-ceph-operator-config. The operator then starts the driver on all nodes by itself.'
-  run: ['kubectl -n {operator_ns} get cm rook-ceph-operator-config -o yaml']
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_CEPHFS = true']
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.cephfs.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/blob/v1.19.0/deploy/examples/operator.yaml
@@ -2815,7 +2500,6 @@ messages:
   releases: 'rook <1.20'
   means: 'the RBD driver is switched off, so no node can mount block volumes'
   cure: 'Set ROOK_CSI_ENABLE_RBD to "true" in ConfigMap rook-ceph-operator-config. The operator then starts the driver on all nodes by itself.'
-  run: ['kubectl -n {operator_ns} get cm rook-ceph-operator-config -o yaml']
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_RBD = true']
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/blob/v1.19.0/deploy/examples/operator.yaml
@@ -2825,7 +2509,6 @@ messages:
   releases: 'rook <1.20'
   means: 'the CephFS driver is switched off, so nobody creates this volume'
   cure: 'Set ROOK_CSI_ENABLE_CEPHFS to "true" in ConfigMap rook-ceph-operator-config. The claim is served as soon as the driver runs.'
-  run: ['kubectl -n {operator_ns} get cm rook-ceph-operator-config -o yaml']
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_CEPHFS = true']
   seen: 'Waiting for a volume to be created either by the external provisioner ''rook-ceph.cephfs.csi.ceph.com'' or manually by the system administrator.'
   source: https://github.com/rook/rook/blob/v1.19.0/deploy/examples/operator.yaml
@@ -2835,7 +2518,6 @@ messages:
   releases: 'rook <1.20'
   means: 'the RBD driver is switched off, so nobody creates this volume'
   cure: 'Set ROOK_CSI_ENABLE_RBD to "true" in ConfigMap rook-ceph-operator-config. The claim is served as soon as the driver runs.'
-  run: ['kubectl -n {operator_ns} get cm rook-ceph-operator-config -o yaml']
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_RBD = true']
   seen: 'Waiting for a volume to be created either by the external provisioner ''rook-ceph.rbd.csi.ceph.com'' or manually by the system administrator.'
   source: https://github.com/rook/rook/blob/v1.19.0/deploy/examples/operator.yaml
@@ -2845,7 +2527,6 @@ messages:
   releases: 'rook <1.20'
   means: 'the NFS driver is switched off, as it is by default, so nobody creates this volume'
   cure: 'Set ROOK_CSI_ENABLE_NFS to "true" in ConfigMap rook-ceph-operator-config. The claim is served as soon as the driver runs.'
-  run: ['kubectl -n {operator_ns} get cm rook-ceph-operator-config -o yaml']
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_NFS = true']
   seen: 'Waiting for a volume to be created either by the external provisioner ''rook-ceph.nfs.csi.ceph.com'' or manually by the system administrator.'
   source: https://github.com/rook/rook/blob/v1.19.0/deploy/examples/operator.yaml
@@ -2854,7 +2535,6 @@ messages:
   lasts: true
   means: 'the kubelet of k0s keeps its files in /var/lib/k0s/kubelet, and driver {driver} registers in another directory'
   cure: 'Set the directory of the kubelet to /var/lib/k0s/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If k0s was started with --data-dir or --kubelet-root-dir, take that directory.'
-  run: ['kubectl get csinode -o custom-columns=NODE:.metadata.name,DRIVERS:.spec.drivers[*].name']
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://docs.k0sproject.io/stable/storage/
 - says: 'CSINode {node_name} does not contain driver {...}csi.ceph.com'
@@ -2862,7 +2542,6 @@ messages:
   lasts: true
   means: 'the kubelet of k0s on {node_name} keeps its files in /var/lib/k0s/kubelet, and the CSI driver registers in another directory'
   cure: 'Set the directory of the kubelet to /var/lib/k0s/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If k0s was started with --data-dir or --kubelet-root-dir, take that directory.'
-  run: ['kubectl get csinode {node_name} -o yaml']
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : CSINode worker-1 does not contain driver rook-ceph.rbd.csi.ceph.com'
   source: https://docs.k0sproject.io/stable/storage/
 - says: 'registered CSI drivers'
@@ -2871,7 +2550,6 @@ messages:
   lasts: true
   means: 'the kubelet of MicroK8s keeps its files in /var/snap/microk8s/common/var/lib/kubelet, and the CSI driver registers in another directory'
   cure: 'Set the directory of the kubelet to /var/snap/microk8s/common/var/lib/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config.'
-  run: ['kubectl get csinode -o custom-columns=NODE:.metadata.name,DRIVERS:.spec.drivers[*].name']
   seen: 'driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/issues/12219
 - says: 'registered CSI drivers'
@@ -2880,7 +2558,6 @@ messages:
   lasts: true
   means: 'the kubelet of MicroK8s keeps its files in /var/snap/microk8s/common/var/lib/kubelet, and the CSI driver registers in another directory'
   cure: 'Set ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart) to /var/snap/microk8s/common/var/lib/kubelet. The CSI pods follow by themselves.'
-  run: ['kubectl -n {operator_ns} get cm rook-ceph-operator-config -o yaml']
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH = /var/snap/microk8s/common/var/lib/kubelet']
   seen: 'driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: 'https://github.com/rook/rook/issues/12219'
@@ -2890,7 +2567,6 @@ messages:
   releases: 'rook >=1.16'
   means: 'the Ceph daemons are reached through a Multus network, into which this node itself has no way'
   cure: 'Give every node an address on the public network of Multus, or a route to the addresses of its pods: volumes are mounted by the node, not by a pod. With macvlan the node needs a macvlan interface of its own, since it does not reach pods through the master interface.'
-  run: ['kubectl get net-attach-def -A -o yaml', 'kubectl -n {ns} get pods -l app=rook-ceph-osd -o yaml']
   seen: 'rbd: sysfs write failed rbd: map failed: (110) Connection timed out'
   source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/network-providers.md
 - says: 'mount error 110'
@@ -2899,7 +2575,6 @@ messages:
   releases: 'rook >=1.16'
   means: 'the Ceph daemons are reached through a Multus network, into which this node itself has no way'
   cure: 'Give every node an address on the public network of Multus, or a route to the addresses of its pods: volumes are mounted by the node, not by a pod. With macvlan the node needs a macvlan interface of its own, since it does not reach pods through the master interface.'
-  run: ['kubectl get net-attach-def -A -o yaml', 'kubectl -n {ns} get pods -l app=rook-ceph-mds -o yaml']
   seen: 'mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/network-providers.md
 - says: 'map failed: (22) Invalid argument'
@@ -2907,7 +2582,6 @@ messages:
   lasts: true
   means: 'the CephCluster asks for encryption on the wire, and the kernel of this node does not take that option, mostly because it is older than 5.11'
   cure: 'Install kernel 5.11 or later on every node that mounts volumes (CentOS and RHEL from 8.4 on have it as well). If that cannot be, set spec.network.connections.encryption.enabled of the CephCluster to false.'
-  run: ['kubectl get nodes -o wide']
   seen: 'rbd: sysfs write failed rbd: map failed: (22) Invalid argument'
   source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - says: 'mount error 22'
@@ -2915,7 +2589,6 @@ messages:
   lasts: true
   means: 'the CephCluster asks for encryption on the wire, and the kernel of this node does not take that option, mostly because it is older than 5.11'
   cure: 'Install kernel 5.11 or later on every node that mounts volumes (CentOS and RHEL from 8.4 on have it as well). If that cannot be, set spec.network.connections.encryption.enabled of the CephCluster to false.'
-  run: ['kubectl get nodes -o wide']
   seen: 'mount error 22 = Invalid argument'
   source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - says: 'mount error: no mds (Metadata Server) is up'
@@ -2923,14 +2596,12 @@ messages:
   weak: true
   means: 'no MDS of this file system is active, so nothing of it can be mounted'
   cure: 'Bring the rook-ceph-mds pods back to Ready: read why they restart or cannot be scheduled. The mount is repeated by itself.'
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mds', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status']
   seen: 'mount error: no mds (Metadata Server) is up. The cluster might be laggy, or you may not be authorized'
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
 - says: 'desc = an operation with the given Volume ID'
   if: ['Ceph health.checks.PG_AVAILABILITY']
   means: 'placement groups of Ceph are inactive, and an earlier request for this volume waits for them'
   cure: 'Bring the OSDs back that hold the inactive placement groups. The volume is served afterwards; if it is not, restart the provisioner pods, which drops the old request.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail', 'kubectl -n {ns} get pods -l app=rook-ceph-osd']
   seen: 'rpc error: code = Aborted desc = an operation with the given Volume ID pvc-11111111-2222-3333-4444-555555555555 already exists'
   source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-csi-common-issues.md
 - says: 'an operation with the given Volume ID'
@@ -2938,7 +2609,6 @@ messages:
   lasts: true
   means: 'an OSD is full, so Ceph takes no more writes, and every request of the CSI driver that writes hangs'
   cure: 'Make room first, by more OSDs or by deleting data that nobody needs. The request is repeated by itself; if it stays, restart the provisioner pods, which drops the old one.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd df tree']
   seen: 'rpc error: code = Aborted desc = an operation with the given Volume ID pvc-11111111-2222-3333-4444-555555555555 already exists'
   source: 'https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-csi-common-issues.md'
 - says: 'code = DeadlineExceeded desc = context deadline exceeded'
@@ -2946,7 +2616,6 @@ messages:
   if: ['Ceph health.checks.PG_AVAILABILITY']
   means: 'placement groups of Ceph are inactive, so every request that touches them hangs'
   cure: 'Bring the OSDs back that hold the inactive placement groups; the request is repeated by itself.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail', 'kubectl -n {ns} get pods -l app=rook-ceph-osd']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: https://github.com/ceph/ceph-csi/issues/2104
 - says: 'desc = context deadline exceeded'
@@ -2955,7 +2624,6 @@ messages:
   lasts: true
   means: 'an OSD is full, so Ceph takes no more writes, and every request of the CSI driver that writes hangs'
   cure: 'Make room first, by more OSDs or by deleting data that nobody needs. The request is repeated by itself; if it stays, restart the provisioner pods, which drops the old one.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd df tree']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: 'https://github.com/ceph/ceph-csi/issues/2104'
 - says: 'desc = context deadline exceeded'
@@ -2963,7 +2631,6 @@ messages:
   if: ['Ceph health.checks.MDS_ALL_DOWN']
   means: 'no MDS of this file system is active, so nothing of it can be mounted'
   cure: 'Bring the rook-ceph-mds pods back to Ready: read why they restart or cannot be scheduled. The mount is repeated by itself.'
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-mds', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status']
   seen: 'failed to provision volume with StorageClass "rook-cephfs": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: 'https://github.com/ceph/ceph-csi/issues/2104'
 - says: 'connecting failed: rados: ret=-110'
@@ -2971,91 +2638,78 @@ messages:
   lasts: true
   means: 'the pods of this cluster do not reach the monitors of the external Ceph cluster'
   cure: 'Open ports 3300 and 6789 (monitors) and 6800-7568 (OSDs, MDS, mgr) of the Ceph nodes for the addresses of the Kubernetes nodes. If monitors of the external cluster were moved, correct their addresses in the ConfigMap rook-ceph-mon-endpoints, which the import script does not overwrite, and restart the operator.'
-  run: ['kubectl -n {ns} get cm rook-ceph-mon-endpoints -o yaml']
   seen: 'failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/external-cluster/external-cluster.md
 - says: 'Module rbd not found in directory /lib/modules/{...}-rpi'
   lasts: true
   means: 'kernels of Raspberry Pi OS from before July 2024 were built without the module rbd'
   cure: 'Update the kernel of the node (apt full-upgrade) and restart it; newer ones bring rbd. Drain the node first.'
-  run: ['kubectl get nodes -o wide']
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/6.6.31+rpt-rpi-v8'
   source: https://github.com/raspberrypi/linux/issues/6224
 - says: 'mount.nfs: Failed to resolve server {server}:'
   lasts: true
   means: 'the node mounts NFS itself and asks its own name servers, which do not know {server}'
   cure: 'Write the IP address of the server where the volume or StorageClass names {server}; for a Service of the cluster that is its ClusterIP. Names that end in svc.cluster.local are known to pods only.'
-  run: ['kubectl get svc -A']
   seen: 'mount.nfs: Failed to resolve server nfs-server.default.svc.cluster.local: Name or service not known'
   source: https://github.com/kubernetes/examples/issues/390
 - says: 'sourceVolumeMode is required once set'
   lasts: true
   means: 'a client older than the definitions (CRDs) of the snapshots writes a VolumeSnapshotContent back and drops a field that it does not know'
   cure: 'Update what the message comes from to a release that knows sourceVolumeMode: the container csi-snapshotter of the driver to 6 or later, or the backup software. Snapshot CRDs, snapshot-controller and csi-snapshotter should be of one major release.'
-  run: ['kubectl get volumesnapshotcontent', 'kubectl get crd volumesnapshotcontents.snapshot.storage.k8s.io -o yaml']
   seen: 'VolumeSnapshotContent.snapshot.storage.k8s.io "snapcontent-1" is invalid: spec: Invalid value: "object": sourceVolumeMode is required once set'
   source: https://github.com/kubernetes-csi/external-snapshotter/issues/1022
 - says: 'fscrypt: filesystem mount {path} does not support fscrypt'
   lasts: true
   means: 'the kernel of this node cannot encrypt folders of CephFS, which an encrypted StorageClass of CephFS needs'
   cure: 'Run such volumes on nodes with kernel 6.6 or later that has CONFIG_FS_ENCRYPTION; Talos has it only in recent releases. Where that cannot be, use an encrypted StorageClass of RBD.'
-  run: ['kubectl get nodes -o wide']
   seen: 'E0117 10:00:00.000000 1 fscrypt.go:401] ID: 9 fscrypt: filesystem mount /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/1/globalmount does not support fscrypt'
   source: https://github.com/siderolabs/pkgs/pull/1638
 - says: 'already_fuse_mounted: statx({path}) failed with error (22) Invalid argument'
   lasts: true
   means: 'ceph-fuse from Ceph 17.2.5 on needs a kernel of 4.11 or later, and that of this node is older, as on CentOS 7'
   cure: 'Upgrade the kernel of the node, or run pods with CephFS volumes on newer nodes. If the node has kernel 4.17 or later in another boot entry, boot that: CephFS then needs no ceph-fuse at all.'
-  run: ['kubectl get nodes -o wide']
   seen: 'ceph-fuse[30081]: fuse failed to start 2022-11-02T10:57:57.083+0000 7f7a845053c0 -1 fuse_ll: already_fuse_mounted: statx(/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount) failed with error (22) Invalid argument'
   source: https://github.com/rook/rook/issues/11329
 - says: 'ode Client not found for "{node_name}" nodeID'
   lasts: true
   means: 'the CSI-Addons controller has no connection to the csi-addons container on node {node_name}'
   cure: 'Give controller and containers the same release of CSI-Addons, and look whether each node plugin pod has a CSIAddonsNode. If one is missing, restart that pod; if none exist, switch csi-addons on for the driver.'
-  run: ['kubectl get csiaddonsnode -A', 'kubectl get deploy -A -l app.kubernetes.io/name=csi-addons -o wide']
   seen: 'Failed to make node request: node Client not found for "worker-1" nodeID'
   source: https://github.com/rook/rook/issues/14094
 - says: 'no leader found for driver "{driver}"'
   lasts: true
   means: 'no csi-addons container in the controller pods of this driver has taken the lead: they do not run, or are of another release than the CSI-Addons controller'
   cure: 'Look whether the controller pods of the driver have a container csi-addons and what it logs. Then give the CSI-Addons controller and these containers the same release.'
-  run: ['kubectl get lease -A', 'kubectl get csiaddonsnode -A']
   seen: 'no leader found for driver "rook-ceph.rbd.csi.ceph.com": leases.coordination.k8s.io "rook-ceph-rbd-csi-ceph-com-csi-addons" not found'
   source: https://github.com/csi-addons/kubernetes-csi-addons/issues/547
 - says: 'PersistentVolumeClaim is part of the group({group})'
   lasts: true
   means: 'the claim still carries the label by which the VolumeGroupReplication {group} takes volumes in, so it may not be deleted'
   cure: 'Remove that label from the claim; its deletion then goes on by itself.'
-  run: ['kubectl get volumegroupreplication -A -o yaml']
   seen: 'PersistentVolumeClaim is part of the group(db/vgr-1) using matching label selector. Remove label from PersistentVolumeClaim (db/data-0) to allow deletion'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/volumegroupreplication_controller.go
 - says: 'mon_addr={monitors}:6789,{...}ms_mode='
   lasts: true
   means: 'this CephFS mount goes to port 6789 of the monitors, where only the older protocol is spoken, but asks with ms_mode for the newer one'
   cure: 'Remove ms_mode from spec.csi.cephfs.kernelMountOptions of the CephCluster and from mountOptions of the StorageClass. If the cluster has requireMsgr2 or encryption, keep it: then the monitors must stand with port 3300 in ConfigMap rook-ceph-mon-endpoints, which Rook writes when a monitor is replaced.'
-  run: ['kubectl -n {ns} get cm rook-ceph-mon-endpoints -o yaml', 'kubectl -n {ns} get cephcluster -o jsonpath=''{.items[*].spec.csi}''']
   seen: 'mount args: [-t ceph csi-cephfs-node@1b2c.myfs=/volumes/csi/csi-vol-1/2 /var/lib/kubelet/globalmount -o mon_addr=192.0.2.5:6789/192.0.2.6:6789,secretfile=/tmp/csi/keys/keyfile-4,ms_mode=prefer-crc,_netdev] stderr: mount error: no mds (Metadata Server) is up'
   source: https://github.com/rook/rook/issues/15223
 - says: 'mount args: [-t ceph {monitors}:6789:/{...}ms_mode='
   lasts: true
   means: 'this CephFS mount goes to port 6789 of the monitors, where only the older protocol is spoken, but asks with ms_mode for the newer one'
   cure: 'Remove ms_mode from spec.csi.cephfs.kernelMountOptions of the CephCluster and from mountOptions of the StorageClass. If the cluster has requireMsgr2 or encryption, keep it: then the monitors must stand with port 3300 in ConfigMap rook-ceph-mon-endpoints, which Rook writes when a monitor is replaced.'
-  run: ['kubectl -n {ns} get cm rook-ceph-mon-endpoints -o yaml', 'kubectl -n {ns} get cephcluster -o jsonpath=''{.items[*].spec.csi}''']
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.236.204:6789,10.43.201.250:6789:/volumes/csi/csi-vol-0/e2 /var/lib/kubelet/x/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-1,mds_namespace=myfs,ms_mode=prefer-crc,_netdev] stderr: '
   source: https://github.com/rook/rook/issues/15223
 - says: 'fuse: unknown option(s): `-o nonempty'
   lasts: true
   means: 'ceph-csi hands ceph-fuse an option that ceph-fuse from Ceph 19.2.2 on no longer knows'
   cure: 'Update ceph-csi to 3.15 or later (Rook 1.18 brings it). Until then set mounter: kernel in the StorageClass for new volumes, if the nodes have kernel 4.17 or later.'
-  run: ['kubectl -n {operator_ns} get ds -o wide']
   seen: 'ceph-fuse[50877]: starting ceph client fuse: unknown option(s): `-o nonempty'' ceph-fuse[50877]: fuse failed to start'
   source: https://github.com/ceph/ceph-csi/pull/5460
 - says: 'fuse: unknown option `{option}'
   lasts: true
   means: 'fuseMountOptions has {option}, which is no mount option of ceph-fuse'
   cure: 'Remove {option} from fuseMountOptions of the StorageClass or of the configuration of the CSI driver. Options stand there without dashes, with commas between them. Volumes that exist keep what their StorageClass had: see spec.csi.volumeAttributes of the PersistentVolume.'
-  run: ['kubectl get sc -o yaml']
   seen: 'ceph-fuse[649388]: starting ceph client fuse: unknown option `setuser=appops'' ceph-fuse[649388]: fuse failed to start'
   source: https://github.com/ceph/ceph-csi/issues/4478
 - says: 'MountVolume.MountDevice failed{...}an operation with the given Volume ID'
@@ -3064,7 +2718,7 @@ messages:
   releases: 'rook >=1.16'
   means: 'Ceph runs in a Multus network, and this node has no way into it, so its first try to mount the volume hangs'
   cure: 'Newer releases of Rook mount from the host network: give every node an address on the public network of Multus, or a route to the addresses of its pods, and set CSI_ENABLE_HOST_NETWORK to "true". The docs of Rook tell how, and "rook multus validation run" tests it. Then restart the nodes one by one.'
-  run: ['# when every node reaches the public network, before Rook 1.20: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_HOST_NETWORK":"true"}}''', 'kubectl get net-attach-def -A -o yaml']
+  run: ['# when every node reaches the public network, before Rook 1.20: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_HOST_NETWORK":"true"}}''']
   seen: 'MountVolume.MountDevice failed for volume "pvc-76c24577" : rpc error: code = Aborted desc = an operation with the given Volume ID 0001-0009-rook-ceph-0000000000000002-1793a77d already exists'
   source: https://github.com/rook/rook/issues/16427
 - says: 'ailed to lock volume ID {volume}: rados: ret=-1,'
@@ -3078,7 +2732,6 @@ messages:
   lasts: true
   means: 'this release of ceph-csi makes the name of its lock out of the whole volume ID, which is too long for Ceph when clusterID is an fsid or a long namespace'
   cure: 'Upgrade to ceph-csi 3.17 or later, which Rook 1.20 has. Only encrypted CephFS volumes are concerned, and their data is whole.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,CLUSTER:.spec.csi.volumeAttributes.clusterID,ENCRYPTED:.spec.csi.volumeAttributes.encrypted']
   seen: 'rpc error: code = Internal desc = failed to lock volume ID 0001-0024-23fcac3f-1dd2-11b2-8000-080027b246c3-0000000000000001-5554c604: rados: ret=-36, File name too long'
   source: https://github.com/ceph/ceph-csi/pull/6204
 - says: 'running cryptsetup args: [luksOpen {...} -d /dev/stdin]'
@@ -3086,14 +2739,12 @@ messages:
   lasts: true
   means: 'this release of ceph-csi hands the passphrase to cryptsetup through /dev/stdin, which fails on Talos 1.9 and later'
   cure: 'Upgrade to ceph-csi 3.14.2 or later (Rook 1.17.7). The volume and its key are whole; do not format it anew.'
-  run: ['kubectl -n {operator_ns} get pods -o custom-columns=NAME:.metadata.name,IMAGES:.spec.containers[*].image']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = an error (exit status 1) occurred while running cryptsetup args: [luksOpen /dev/rbd4 luks-rbd-0001-0009-rook-ceph-1 --disable-keyring -d /dev/stdin]'
   source: https://github.com/siderolabs/talos/issues/10473
 - says: 'open /etc/ceph/keyring: read-only file system'
   lasts: true
   means: 'the ConfigMap that is mounted at /etc/ceph has no key named keyring, so the driver tries to make this file and may not'
   cure: 'Add the key keyring with an empty value to ConfigMap ceph-config, beside ceph.conf; the pods start with it at their next try.'
-  run: ['kubectl get configmap -A --field-selector metadata.name=ceph-config -o yaml']
   seen: 'F0307 04:14:48.391716 2616501 cephcsi.go:242] failed to write ceph configuration file (open /etc/ceph/keyring: read-only file system)'
   source: https://github.com/ceph/ceph-csi/issues/6252
 - says: 'found in the list of registered CSI drivers'
@@ -3101,14 +2752,13 @@ messages:
   lasts: true
   means: 'node {node} has the taint {value}, and if the driver does not tolerate it, no pod of its node plugin runs there'
   cure: 'Give the node plugin a toleration for the taint: drivers.*.nodePlugin.tolerations in the values of the chart ceph-csi-drivers (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS of ConfigMap rook-ceph-operator-config; chart ceph-csi-rbd: nodeplugin.tolerations). A plugin that started before the taint came went on running until its first restart.'
-  run: ['# if the taint is not wanted: kubectl taint nodes {node} {value}-', 'kubectl get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints[*].key', 'kubectl get csinode -o custom-columns=NODE:.metadata.name,DRIVERS:.spec.drivers[*].name']
+  run: ['# if the taint is not wanted: kubectl taint nodes {node} {value}-']
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/AMD-AGI/Primus-SaFE/pull/730
 - says: '"error": "invalid driver name"'
   lasts: true
   means: 'another installation already has a CSI driver of this name: the CSIDriver object exists, and this operator did not make it'
   cure: 'See who made it: the annotation csi.ceph.io/ownerref names the Driver that owns it. If that one is in use, choose another name. If it is left over from an earlier installation and no other driver pods run, delete the CSIDriver object; that touches no volume, and the operator writes it again.'
-  run: ['kubectl get csidrivers -o yaml', 'kubectl get drivers.csi.ceph.io -A']
   seen: '{"level": "error", "msg": "Reconciler error", "controller": "driver", "name": "rook-ceph.rbd.csi.ceph.com", "error": "invalid driver name"}'
   source: https://github.com/rook/rook/issues/17880
 
@@ -3116,14 +2766,13 @@ messages:
   if: ['Ceph health.status = HEALTH_OK']
   means: 'an earlier request for the same volume still hangs in the driver, though Ceph is well: its pool was never initialised for RBD, or a firewall stands between the provisioner and the OSDs'
   cure: 'Run "rbd pool init" for the pool of the StorageClass, which harms nothing, then restart the provisioner pods, which drops the old request. If it hangs again, open the way from the provisioner to ports 6800 to 7568 of all OSDs.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd pool init POOL', 'kubectl -n {operator_ns} get pods -o wide']
+  run: ['# with the pool of the StorageClass: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd pool init <pool>']
   seen: 'rpc error: code = Aborted desc = an operation with the given Volume ID pvc-11111111-2222-3333-4444-555555555555 already exists'
   source: https://github.com/rook/rook/issues/8696
 - says: "xfs_repair' found errors on device {device} but could not correct them"
   lasts: true
   means: 'the XFS of the volume still has writes in its log, as after a loss of power, and xfs_repair refuses such a log; only a mount replays it'
   cure: 'Map the image on a node where nobody uses it, mount it once by hand, and unmount and unmap it again: the mount replays the log, and the pod then starts. Never use xfs_repair -L before that, which throws the last writes away. Ceph-CSI 2.0.1 and later mount first by themselves: update if an older one runs.'
-  run: ['kubectl -n {operator_ns} get pods -o wide']
   seen: "GRPC error: rpc error: code = Internal desc = 'xfs_repair' found errors on device /dev/rbd0 but could not correct them: Phase 1 - find and verify superblock..."
   source: https://github.com/rook/rook/issues/4914
 - says: 'volumeMounts[{number}].name: Not found: "ceph-csi-kms-config"'
@@ -3131,25 +2780,21 @@ messages:
   lasts: true
   means: 'encryption of volumes is switched on, and the ceph-csi-operator 0.1.0 of this release of Rook forgets the name of a volume then, so Kubernetes refuses the pods of the CSI drivers as invalid'
   cure: 'If no volume is encrypted, set CSI_ENABLE_ENCRYPTION to "false" in ConfigMap rook-ceph-operator-config. Otherwise update Rook to 1.17 or later, which has a newer ceph-csi-operator; until then set ROOK_USE_CSI_OPERATOR to "false" there, and Rook deploys the drivers itself.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o yaml', 'kubectl -n {operator_ns} get operatorconfigs.csi.ceph.io -o yaml']
   seen: 'DaemonSet.apps "rook-ceph.rbd.csi.ceph.com-nodeplugin" is invalid: [spec.template.spec.volumes[10].name: Required value, spec.template.spec.containers[0].volumeMounts[9].name: Not found: "ceph-csi-kms-config"]'
   source: https://github.com/ceph/ceph-csi-operator/issues/146
 - says: 'the source volume {volume} for PVC {claim} is handled by a different CSI driver than requested by StorageClass {class}'
   means: 'the claim copies {claim}, whose volume belongs to another driver than StorageClass {class}, and a driver copies only its own volumes'
   cure: 'Name a StorageClass of the same driver in the new claim. To move data between drivers, create an empty claim and copy the files with a pod that mounts both.'
-  run: ['kubectl get pv {volume} -o jsonpath=''{.spec.csi.driver}''', 'kubectl get storageclass']
   seen: 'the source volume pvc-1 for PVC shop/data is handled by a different CSI driver than requested by StorageClass rook-cephfs'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'the source volume {volume} for PVC {claim} is bound to a different PVC than requested'
   means: 'volume {volume}, which claim {claim} names, belongs to another claim: {claim} was deleted and made again, and no longer owns it'
   cure: 'See which claim owns the volume and copy that one. To give the volume back to the new claim, its claimRef must be emptied by hand, once nobody uses the volume.'
-  run: ['kubectl get pv {volume} -o yaml']
   seen: 'the source volume pvc-1 for PVC shop/data is bound to a different PVC than requested'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'the source volume {volume} for PVC {claim} status is "{phase}", should instead be'
   means: 'the claim copies {claim}, whose volume {volume} is {phase} and not bound'
-  cure: 'Bring the source claim to Bound first; its own events say what is missing.'
-  run: ['kubectl get pv {volume} -o yaml']
+  cure: Bring the source claim to Bound first.
   seen: 'the source volume pvc-1 for PVC shop/data status is "Released", should instead be "Bound"'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'the source PVC ({claim}) storageclass cannot be empty'
@@ -3160,20 +2805,17 @@ messages:
 - says: 'fstype specified in parameters with both "fstype" and'
   means: 'the StorageClass names the file system twice, with the old parameter fstype and the new csi.storage.k8s.io/fstype'
   cure: 'Delete the StorageClass and make it again with csi.storage.k8s.io/fstype alone. Existing volumes are not touched.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'failed to provision volume with StorageClass "block": fstype specified in parameters with both "fstype" and "csi.storage.k8s.io/fstype" keys'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'secrets specified in parameters with both "csi" and'
   means: 'the class names the same secret twice, with the old parameters csi...SecretName and the new ones csi.storage.k8s.io/...-secret-name'
   cure: 'Delete the class and make it again with the csi.storage.k8s.io/ parameters alone. Existing volumes are not touched.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'failed to get name and namespace template from params: Provisioner secrets specified in parameters with both "csi" and "csi.storage.k8s.io/" keys'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: '"{namespace}" is not a valid namespace name'
   unless: 'resolved to'
   means: 'the class looks for its secret in namespace "{namespace}", which is no possible name of a namespace'
   cure: 'Delete the class and make it again with the namespace of the CephCluster in the parameters csi.storage.k8s.io/...-secret-namespace. Existing volumes are not touched.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'failed to provision volume with StorageClass "block": "rook_ceph" is not a valid namespace name'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'created volume capacity {got} less than requested capacity {wanted}'
@@ -3191,19 +2833,16 @@ messages:
 - says: 'label selector {selector} for group snapshot not applied to any PVC'
   means: 'the VolumeGroupSnapshot takes claims with the label {selector}, and no claim in its namespace has it'
   cure: 'Label the claims that belong to the group, or correct spec.source.selector; the snapshot is tried again.'
-  run: ['kubectl -n {object_ns} get pvc --show-labels']
   seen: 'failed to create group snapshot content with error label selector app=shop for group snapshot not applied to any PVC'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/groupsnapshot_controller_helper.go
 - says: 'Volume CSI driver ({driver}) mismatch with VolumeGroupSnapshotClass ({other})'
   means: 'the group has a volume of driver {driver}, but its VolumeGroupSnapshotClass is for driver {other}'
   cure: 'Put only volumes of one driver into a group, and name the VolumeGroupSnapshotClass of that driver.'
-  run: ['kubectl get volumegroupsnapshotclass']
   seen: 'Volume CSI driver (rook-ceph.rbd.csi.ceph.com) mismatch with VolumeGroupSnapshotClass (rook-ceph.cephfs.csi.ceph.com) shop/group: pvc-1'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/groupsnapshot_controller_helper.go
 - says: 'deletion of the individual volume snapshot {snapshot} is not allowed as it belongs to group snapshot {group}'
   means: 'snapshot {snapshot} was taken together with others as group {group}, and such snapshots go only together'
   cure: 'Keep it, or delete the VolumeGroupSnapshot once no snapshot of the group is needed any more; that deletes all of them.'
-  run: ['kubectl get volumegroupsnapshot -A']
   seen: 'deletion of the individual volume snapshot shop/snap-1 is not allowed as it belongs to group snapshot shop/group. Deleting the group snapshot will trigger the deletion of all the individual volume snapshots that are part of the group.'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'Exactly one of PersistentVolumeClaimName and VolumeSnapshotContentName should be specified'
@@ -3214,13 +2853,11 @@ messages:
 - says: 'snapshot {snapshot} requests an non-existing content {content}'
   means: 'VolumeSnapshot {snapshot} shall stand for the existing VolumeSnapshotContent {content}, which is not there'
   cure: 'Create the VolumeSnapshotContent with the snapshotHandle of the snapshot in Ceph, or correct spec.source.volumeSnapshotContentName.'
-  run: ['kubectl get volumesnapshotcontent']
   seen: 'snapshot shop/snap requests an non-existing content snapcontent-1'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'binding between PV {volume} and PVC {claim} is broken'
   means: 'claim {claim} names volume {volume}, but the volume does not name the claim, as after a claim was restored from a backup or made again by hand'
   cure: 'Compare claimRef of the volume with the name and uid of the claim. If no other claim uses the volume, remove uid and resourceVersion from claimRef, so that Kubernetes binds the two again.'
-  run: ['kubectl get pv {volume} -o yaml']
   seen: 'binding between PV pvc-1 and PVC data is broken'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'failed to enable mirroring on image "{image}": parent image "{parent}" is not enabled for mirroring'
@@ -3238,45 +2875,38 @@ messages:
 - says: '{option} option mismatch with backing snapshot: got {got}, expected {wanted}'
   means: 'the StorageClass shall show a snapshot as a volume, but its {option} is {got} and that of the snapshot {wanted}'
   cure: 'Use a StorageClass with the same clusterID and fsName as the volume from which the snapshot was taken.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = fsName option mismatch with backing snapshot: got otherfs, expected myfs'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go
 - says: 'PVC ({claim}) not owned by correct VolumeReplication/VolumeGroupReplication "{replication}"'
   means: 'claim {claim} belongs to another VolumeReplication already, and only one may steer its mirroring'
   cure: 'See in its annotation replication.storage.openshift.io/volume-replication-name who has it, and delete the VolumeReplication that is not wanted.'
-  run: ['kubectl get volumereplication,volumegroupreplication -A']
   seen: 'PVC (shop/data) not owned by correct VolumeReplication/VolumeGroupReplication "data-new"'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/pvc.go
 - says: '"{volume}" PV is not a CSI PVC'
   means: 'the job is for volume {volume}, which no CSI driver made, so there is no driver that could do the work'
   cure: 'Delete the job, and name only claims whose volume comes from a CSI driver.'
-  run: ['kubectl get pv {volume} -o yaml']
   seen: '"local-pv-1" PV is not a CSI PVC'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/encryptionkeyrotationjob_controller.go
 - says: 'rejected: ClientProfile ''{profile}'' not found'
   means: 'the ClientProfileReplication names the ClientProfile {profile}, which does not exist in its namespace'
   cure: 'Create the ClientProfile, or correct spec.localClientProfile. Rook makes one for each CephCluster, CephBlockPoolRadosNamespace and CephFilesystemSubVolumeGroup.'
-  run: ['kubectl -n {operator_ns} get clientprofile']
   seen: 'rejected: ClientProfile ''storage-a'' not found'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofilereplication_controller.go
 - says: 'rejected: another ClientProfileReplication ''{other}'' is already active for localClientProfile ''{profile}'''
   means: 'ClientProfile {profile} has its partner at the other site by {other} already, and one profile can have only one'
   cure: 'Delete the rejected ClientProfileReplication; or delete {other} first if the new one shall count.'
-  run: ['kubectl -n {operator_ns} get clientprofilereplication']
   seen: 'rejected: another ClientProfileReplication ''to-east'' is already active for localClientProfile ''storage-a'''
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofilereplication_controller.go
 - says: 'mount.nfs: Connection timed out'
   weak: true
   means: 'the node gets no answer from the NFS server: it is down, a firewall stands between, or the node asks by NFS version 3, which needs more ports than 2049'
   cure: 'See whether the NFS pods run and whether the node reaches port 2049 of their service. Set mountOptions: [nfsvers=4.1] in the StorageClass or volume, as CephNFS speaks only version 4.'
-  run: ['kubectl -n {ns} get pods,svc -l app=rook-ceph-nfs']
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : mount failed: exit status 32 Output: mount.nfs: Connection timed out'
   source: https://github.com/kubernetes-sigs/nfs-subdir-external-provisioner/issues/142
 - says: 'mount.nfs: Connection refused'
   weak: true
   means: 'nothing listens at the address of the NFS server: its pod does not run, or the volume names an old address'
   cure: 'Bring the NFS pods up first. Compare the server address in the volume with the service of the CephNFS; an address that was written by hand changes when the service is made again.'
-  run: ['kubectl -n {ns} get pods,svc -l app=rook-ceph-nfs']
   seen: 'Output: mount.nfs: Connection refused'
   source: https://github.com/rook/rook/issues/2623
 - says: 'failed, reason given by server: No such file or directory'
@@ -3289,21 +2919,18 @@ messages:
   lasts: true
   means: 'the volume wants the login for Ceph from secret {secret} in namespace {where}, and it is not there'
   cure: 'If {where} is the namespace of the CephCluster, restart rook-ceph-operator, which writes the secrets rook-csi-* again. If the cluster has moved to another namespace, copy the secret from there into {where}, since a volume keeps the names with which it was made. Correct the StorageClass for new volumes.'
-  run: ['kubectl get secrets -A | grep rook-csi']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : fetching NodeStageSecretRef rook-ceph/rook-csi-rbd-node failed: kubernetes.io/csi: failed to find the secret rook-csi-rbd-node in the namespace rook-ceph with error: secrets "rook-csi-rbd-node" not found'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/csi_util.go
 - says: 'failed to check for STAGE_UNSTAGE_VOLUME capability'
   weak: true
   means: 'the CSI driver on this node does not answer the kubelet: its pod is starting, was stopped, or hangs'
   cure: 'See whether the node plugin of the driver runs on this node, and restart it there if it hangs. The pod is mounted by itself afterwards.'
-  run: ['kubectl -n {operator_ns} get pods -o wide --field-selector spec.nodeName={node}']
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : kubernetes.io/csi: mounter.SetUpAt failed to check for STAGE_UNSTAGE_VOLUME capability: rpc error: code = Unavailable desc = connection closed'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/csi_mounter.go
 - says: 'on devicePath /dev/mapper/{...}Could not parse fs info on given filesystem format'
   lasts: true
   means: 'ceph-csi before 3.10 looks for a file system on every encrypted volume, but this raw block volume has partitions, as the disk of a virtual machine has'
   cure: 'Upgrade ceph-csi to 3.10 or later (Rook 1.13 or later brings it). The data is whole; do not format the volume.'
-  run: ['kubectl -n {operator_ns} get pods -o jsonpath=''{.items[*].spec.containers[*].image}''']
   seen: 'MapVolume.SetUpDevice failed for volume "pvc-1" : need resize check failed on devicePath /dev/mapper/luks-rbd-0001 and staingPath /var/lib/kubelet/x, error: Could not parse fs info on given filesystem format: unknown data, probably partitions. Supported fs types are: xfs, ext3, ext4'
   source: https://github.com/ceph/ceph-csi/issues/3945
 - says: 'device-mapper: reload ioctl on {device} {...}failed: Invalid argument'
@@ -3324,14 +2951,12 @@ messages:
   lasts: true
   means: 'config.json, the list of Ceph clusters of the CSI driver, is no valid JSON or has another form than the driver expects'
   cure: 'If Rook manages the driver, restart rook-ceph-operator, which writes the list again. If you wrote the ConfigMap yourself, make it a list of objects with clusterID and monitors, and check it with jq; a comma too many is enough.'
-  run: ['kubectl -n {operator_ns} get configmap ceph-csi-config -o yaml']
   seen: 'unmarshal failed (invalid character ''}'' looking for beginning of object key string), raw buffer response: [{"clusterID": "a", }]'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/csiconfig.go
 - says: '"Error connecting to CSI driver" err="context deadline exceeded"'
   weak: true
   means: 'the driver container in the same pod opened its socket later than the registrar waited, as on a slow or busy node'
-  cure: 'Wait for the next restart of the container; it mostly finds the socket then. If it does not, the log of the driver container says what keeps it.'
-  run: ['kubectl -n {object_ns} logs {object} --all-containers --tail=50']
+  cure: Wait for the next restart of the container; it mostly finds the socket then. If it does not, repair what keeps the driver container from starting.
   seen: 'E0310 12:03:09.075600 1 main.go:180] "Error connecting to CSI driver" err="context deadline exceeded"'
   source: https://github.com/kubernetes-csi/csi-driver-nfs/issues/1065
 - says: 'enableMetadata in body must be of type boolean: "null"'
@@ -3344,13 +2969,11 @@ messages:
   lasts: true
   means: 'the RBD node plugin ends with an error in ceph-csi before 3.13: a volume that no CSI driver made is attached somewhere, and it does not expect that'
   cure: 'Upgrade ceph-csi to 3.13 or later. Until then detach the volume without CSI source, or move its pod away, and the plugin starts.'
-  run: ['kubectl get volumeattachment -o wide']
   seen: 'github.com/ceph/ceph-csi/internal/rbd.RunVolumeHealer(0xc0006c5208, 0xc0003f4460)'
   source: https://github.com/ceph/ceph-csi/issues/4807
 - says: 'for driver "{driver}" does not support VolumeGroup'
   means: 'the claims shall be mirrored as a group, which the release of ceph-csi behind driver {driver} cannot do, or it has no container csi-addons with that ability'
   cure: 'Upgrade ceph-csi and CSI-Addons to releases that mirror groups (VolumeGroupReplication), or replicate each claim by its own VolumeReplication.'
-  run: ['kubectl -n {operator_ns} get csiaddonsnode -o yaml']
   seen: 'leading CSIAddonsNode "node-1" for driver "rook-ceph.rbd.csi.ceph.com" does not support VolumeGroup'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/volumegroupreplicationcontent_controller.go
 - says: 'unsupported option for KMS provider "{kind}": {key}'
@@ -3371,20 +2994,18 @@ messages:
 - says: '"{first}" parameter is supported only with "{second}"'
   means: 'the VolumeReplicationClass has {first} without {second}, to which it belongs'
   cure: 'Make the VolumeReplicationClass again with {second}, for example 5m, or without {first}.'
-  run: ['kubectl get volumereplicationclass -o yaml']
   seen: '"schedulingStartTime" parameter is supported only with "schedulingInterval"'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/replication.go
 - says: '"{template}" resolved to "{namespace}" which is not a valid namespace name'
   means: 'a class takes the namespace of its secret from the placeholder {template}, and that gives "{namespace}" here, which is no possible name'
   cure: 'Make the class again with a fixed namespace, which for Rook is that of the CephCluster. Existing volumes are not touched.'
-  run: ['kubectl get storageclass -o yaml']
   seen: '"${pvc.namespace}_csi" resolved to "shop_csi" which is not a valid namespace name'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'blkid: error: /dev/{device}: Operation not permitted'
   lasts: true
   means: 'the node plugin lost its right to read devices: crun before 1.19 takes it away when the kubelet changes the resources of a running container'
   cure: 'Upgrade crun on all nodes to 1.19.1 or later; the CRI-O packages bring their own copy in /usr/libexec/crio. Until then restart the node plugin on this node. The volume is whole; do not format it.'
-  run: ['/usr/libexec/crio/crun --version', 'kubectl get nodes -o wide']
+  run: ['/usr/libexec/crio/crun --version']
   seen: 'mount_linux.go:580] Output: "blkid: error: /dev/rbd0: Operation not permitted\n"'
   source: https://github.com/ceph/ceph-csi/issues/5066
 - says: 'resources.{container}: Invalid value: "null"'
@@ -3392,41 +3013,36 @@ messages:
   releases: 'rook >=1.20'
   means: 'the chart ceph-csi-drivers writes an empty value for {container}, a sidecar whose resources are not set in the values, and the API server refuses the Driver'
   cure: 'Set every sidecar that you give no resources to {} in the values of the chart: addons, liveness, logRotator and omapGenerator. The drivers that run go on as they are.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io']
   seen: 'Driver.csi.ceph.io "rook-ceph.rbd.csi.ceph.com" is invalid: spec.controllerPlugin.resources.addons: Invalid value: "null": must be of type object'
   source: https://github.com/rwlove/home-ops/pull/12299
 - says: 'failed to find required volume {...}for volume group snapshot {...}provided secret is empty'
   lasts: true
   means: 'the VolumeGroupSnapshotClass names no secret for group snapshots, which have parameters of their own'
   cure: 'Make the VolumeGroupSnapshotClass again with csi.storage.k8s.io/group-snapshotter-secret-name and -namespace in place of snapshotter-secret-name (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner in the namespace of the CephCluster). Then take the group snapshot again.'
-  run: ['kubectl get volumegroupsnapshotclass -o yaml']
   seen: 'Failed to check and update group snapshot content: failed to take group snapshot of the volumes [0001-0009-rook-ceph-1]: "rpc error: code = InvalidArgument desc = failed to find required volume "0001-0009-rook-ceph-1" for volume group snapshot "groupsnapshot-1": failed to get credentials: provided secret is empty"'
   source: https://github.com/rook/rook/issues/16225
 - says: 'failed to get namespace device: {...}device path with uuid: {uuid} not found'
   means: 'the node is connected to the NVMe-oF gateway, but the gateway does not show it the disk of this volume'
   cure: 'Look whether the pods of the gateway run and whether the node reaches all of their listeners on port 4420, then delete the pod so that the volume is connected anew. The image in Ceph is whole; do not format anything.'
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-nvmeof -o wide', 'nvme list-subsys  # on {node}']
+  run: ['nvme list-subsys  # on {node}']
   seen: 'rpc error: code = Internal desc = failed to get namespace device: All attempts fail: #1: device path with uuid: 76a88538-cea9-4d41-8748-9f1ffb17f150 not found'
   source: https://github.com/ceph/ceph-csi/pull/6505
 - says: 'validation-webhook.snapshot.storage.k8s.io" denied the request: expect resource to be'
   lasts: true
   means: 'the validation webhook for snapshots is of release 8, which checks only classes, while its configuration of an older release still sends it the snapshots themselves'
   cure: 'Delete the ValidatingWebhookConfiguration and the Deployment of the snapshot validation webhook: since release 8 of external-snapshotter the definitions (CRDs) check snapshots, and release 8.2 has no such webhook any more. Apply the CRDs of the same release.'
-  run: ['kubectl get validatingwebhookconfigurations -o name | grep snapshot']
   seen: 'admission webhook "validation-webhook.snapshot.storage.k8s.io" denied the request: expect resource to be {snapshot.storage.k8s.io v1 volumesnapshotclasses}, but found {snapshot.storage.k8s.io v1 volumesnapshots}'
   source: https://github.com/kubernetes-csi/external-snapshotter/issues/1136
 - says: 'unexpected conversion version from "groupsnapshot.storage.k8s.io/'
   lasts: true
   means: 'snapshot-controller 8.6 writes group snapshots in version v1, which the conversion webhook beside it cannot convert'
   cure: 'Switch the conversion off: webhook.enabled: false in a recent chart snapshot-controller, or spec.conversion.strategy: None in the CRD volumegroupsnapshotcontents. All versions have the same fields, so nothing is lost. Normal snapshots are not touched by this.'
-  run: ['kubectl get crd volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io -o yaml | grep -A12 "conversion:"']
   seen: 'Status:Failure, Message: unexpected conversion version from "groupsnapshot.storage.k8s.io/v1" to "groupsnapshot.storage.k8s.io/v1beta2"'
   source: https://github.com/piraeusdatastore/helm-charts/issues/98
 - says: 'conversion webhook for groupsnapshot.storage.k8s.io/{version}, Kind={kind} failed'
   lasts: true
   means: 'the CRD of group snapshots names a webhook that converts between versions, and since external-snapshotter 8.6 there is none and none is needed'
   cure: 'Set spec.conversion.strategy: None in the CRD volumegroupsnapshotcontents and remove spec.conversion.webhook, or apply the CRDs of external-snapshotter 8.6 as they are. Normal snapshots are not touched by this.'
-  run: ['kubectl get crd volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io -o yaml | grep -A12 "conversion:"']
   seen: 'conversion webhook for groupsnapshot.storage.k8s.io/v1, Kind=VolumeGroupSnapshotContent failed: Post "https://snapshot-controller-conversion-webhook.kube-system.svc:443/convert?timeout=30s": service "snapshot-controller-conversion-webhook" not found'
   source: https://github.com/home-operations/miroir/pull/287
 - says: '"volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io" is invalid: {...}spec.conversion.strategy: Required value'
@@ -3440,83 +3056,71 @@ messages:
   releases: 'rook >=1.20'
   means: 'VolSync waits for a snapshot of the volume that nobody takes: since Rook 1.20 the chart ceph-csi-drivers starts the RBD driver without its snapshot sidecar'
   cure: 'Set drivers.rbd.snapshotPolicy: volumeSnapshot in the values of the chart ceph-csi-drivers and upgrade it. Delete snapshots volsync-*-src that stay without status; VolSync takes new ones. If the policy is set, look at the events of that VolumeSnapshot.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io -o custom-columns=NAME:.metadata.name,POLICY:.spec.snapshotPolicy', 'kubectl get volumesnapshot -A']
   seen: 'INFO controllers.ReplicationSource data PVC not available (possibly waiting for copy trigger)'
   source: https://github.com/bo0tzz/clusterfuck/pull/409
 - says: 'Failed to run kopia backup: Failed to upload the kopia snapshot for si {...}permission denied'
   lasts: true
   means: 'since Velero 1.17 a pod of its own reads the files of the volume, and on OpenShift and similar clusters it may do so only if it is privileged'
   cure: 'Upgrade Velero to 1.17.1 or later and install it with --privileged-fs-backup (an option of the node-agent server). The volume and the older backups are not touched.'
-  run: ['kubectl -n velero get daemonset node-agent -o yaml | grep -A12 args']
   seen: 'data path backup failed: Failed to run data path service for PVB app-1: Failed to run kopia backup: Failed to upload the kopia snapshot for si default@default:snapshot-pod-volume/kopia/1: permission denied'
   source: https://github.com/velero-io/velero/issues/9294
 - says: 'error to wait target PVC consumed, {claim}'
   lasts: true
   means: 'Velero restores data into a claim only when a pod wants to use it, since its StorageClass waits for the first consumer, and no pod does'
   cure: 'Restore the workload together with its claim, or start a pod that mounts it. Since Velero 1.16 ignoreDelayBinding: true under restorePVC in the ConfigMap of the node-agent lets the restore go on without a pod.'
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,BINDING:.volumeBindingMode']
   seen: 'error to expose snapshot: error to wait target PVC consumed, apps/data-db-0: context deadline exceeded'
   source: https://github.com/velero-io/velero/issues/7561
 - says: 'no VolumeGroupSnapshotClass found for driver "{driver}"'
   lasts: true
   means: 'Velero shall snapshot several volumes together and finds no VolumeGroupSnapshotClass for {driver} with its label'
   cure: 'Label the class velero.io/csi-volumegroupsnapshot-class=true. Without such a class, take the label velero.io/volume-group off the claims, and Velero snapshots them one by one.'
-  run: ['kubectl get volumegroupsnapshotclass --show-labels']
   seen: 'failed to determine VolumeGroupSnapshotClass for CSI driver "rook-ceph.rbd.csi.ceph.com": no VolumeGroupSnapshotClass found for driver "rook-ceph.rbd.csi.ceph.com" for PVC data'
   source: https://github.com/velero-io/velero/blob/main/site/content/docs/main/volume-group-snapshots.md
 - says: '(kind={kind}, name=velero.io/csi-{plugin}, command={command}) because another plugin is already registered'
   lasts: true
   means: 'Velero 1.14 and later has the CSI plugin inside, and the old one is installed beside it'
   cure: 'Remove the old plugin: "velero plugin remove velero-velero-plugin-for-csi", or take the initContainer velero-plugin-for-csi out of the values of the chart. Backups are not touched.'
-  run: ['kubectl -n velero get deploy velero -o jsonpath=''{.spec.template.spec.initContainers[*].name}''']
   seen: 'An error occurred: unable to register plugin (kind=BackupItemActionV2, name=velero.io/csi-pvc-backupper, command=/plugins/velero-plugin-for-csi) because another plugin is already registered for this kind and name (command=/velero)'
   source: https://github.com/velero-io/velero/blob/main/site/content/docs/v1.14/upgrade-to-1.14.md
 - says: 'unknown flag: --keep-latest-maintenance-jobs'
   lasts: true
   means: 'Velero 1.17 no longer takes the settings of its maintenance jobs as flags, and the chart or manifest is older'
   cure: 'Upgrade the chart velero together with the image. With an own manifest remove --keep-latest-maintenance-jobs and all --maintenance-job-* flags, and write these settings into the ConfigMap that --repo-maintenance-job-configmap names.'
-  run: ['kubectl -n velero get deploy velero -o yaml | grep -A20 args']
   seen: 'An error occurred: unknown flag: --keep-latest-maintenance-jobs'
   source: https://github.com/velero-io/velero/blob/main/changelogs/CHANGELOG-1.17.md
 - says: 'unknown flag: --maintenance-job-{setting}'
   lasts: true
   means: 'Velero 1.17 no longer takes the settings of its maintenance jobs as flags, and the chart or manifest is older'
   cure: 'Upgrade the chart velero together with the image. With an own manifest remove --keep-latest-maintenance-jobs and all --maintenance-job-* flags, and write these settings into the ConfigMap that --repo-maintenance-job-configmap names.'
-  run: ['kubectl -n velero get deploy velero -o yaml | grep -A20 args']
   seen: 'An error occurred: unknown flag: --maintenance-job-cpu-request'
   source: https://github.com/velero-io/velero/blob/main/changelogs/CHANGELOG-1.17.md
 - says: 'error to delete volume snapshot content: {...}volumesnapshotcontents.snapshot.storage.k8s.io "{content}" not found'
   means: 'Velero 1.12 deletes the snapshot before it has read its content {content}, as the snapshot controller may work on them in another order'
   cure: 'Upgrade Velero to 1.13 or later, and run the backup again. The volume itself is not touched.'
-  run: ['kubectl -n velero get datauploads.velero.io']
   seen: 'error to expose snapshot: error to delete volume snapshot content: error to delete volume snapshot content: volumesnapshotcontents.snapshot.storage.k8s.io "snapcontent-1" not found'
   source: https://github.com/velero-io/velero/issues/7068
 - says: 'DownloadRequest.velero.io "{request}" is invalid: spec.target.kind: Unsupported value: "{kind}"'
   lasts: true
   means: 'the definitions (CRDs) of Velero are older than its server and do not know {kind}'
   cure: 'Apply the CRDs of the release that runs: "velero install --crds-only --dry-run -o yaml | kubectl apply -f -" with the client of that release. Then look at the backup again; it is not touched.'
-  run: ['kubectl get crd downloadrequests.velero.io -o yaml | grep -A12 "enum:"']
   seen: 'error getting errors: DownloadRequest.velero.io "daily-1" is invalid: spec.target.kind: Unsupported value: "BackupResults": supported values: "BackupLog", "BackupContents"'
   source: https://github.com/velero-io/velero/issues/6624
 - says: 'ERROR: failure checking existence of repository'
   weak: true
   means: 'restic got no answer from the place of its backups within the time that VolSync gives it; VolSync 0.12 and 0.13.0 wait only ten seconds'
   cure: 'Upgrade VolSync to 0.13.1 or later, which waits a minute. If it goes on, try the address in RESTIC_REPOSITORY from a pod of that namespace. The backups that exist are whole: do not make a new repository.'
-  run: ['kubectl -n {object_ns} get pods -l app.kubernetes.io/created-by=volsync']
   seen: 'ERROR: failure checking existence of repository'
   source: https://github.com/backube/volsync/blob/main/CHANGELOG.md
 - says: 'Failed to establish connection with sidecar {...}tls: first record does not look like a TLS handshake'
   lasts: true
   means: 'the CSI-Addons controller speaks TLS since release 0.12, and the csi-addons container of the CSI pods is older or runs without it'
   cure: 'Take the same release for both: set the csi-addons image of Rook (ROOK_CSIADDONS_IMAGE, since Rook 1.20 the image set) to that of the controller. Or start the controller with --enable-auth=false.'
-  run: ['kubectl get csiaddonsnode -A', 'kubectl -n {operator_ns} get pods -o yaml | grep "image:.*k8s-sidecar" | sort | uniq -c']
   seen: 'ERROR Failed to establish connection with sidecar {"error": "rpc error: code = Unavailable desc = connection error: desc = transport: authentication handshake failed: tls: first record does not look like a TLS handshake"}'
   source: https://github.com/csi-addons/kubernetes-csi-addons/issues/750
 - says: 'can''t be owned by both VolumeReplication and VolumeGroupReplication'
   lasts: true
   means: 'the claim is mirrored alone and as part of a group, and only one of the two may manage it'
   cure: 'Delete the VolumeReplication of the claim if the group shall mirror it, or take the label of the group off the claim. The image and its copy stay.'
-  run: ['kubectl -n {object_ns} get volumereplications,volumegroupreplications']
   seen: 'PVC (apps/data) can''t be owned by both VolumeReplication and VolumeGroupReplication'
   source: https://github.com/csi-addons/kubernetes-csi-addons/tree/main/internal/controller/replication.storage
 - says: 'flag provided but not defined: -feature-gate'
@@ -3525,7 +3129,6 @@ messages:
   releases: 'rook >=1.16.0, rook <1.16.1'
   means: 'Rook 1.16.0 gives csi-snapshotter a flag with a slip of the pen, so the CSI controller pods do not start'
   cure: 'Upgrade Rook to 1.16.1 or later. Until then set CSI_ENABLE_VOLUME_GROUP_SNAPSHOT: "false" in the ConfigMap rook-ceph-operator-config.'
-  run: ['kubectl -n {operator_ns} get deploy rook-ceph-operator -o jsonpath=''{.spec.template.spec.containers[0].image}''']
   seen: 'flag provided but not defined: -feature-gate'
   source: https://github.com/rook/rook/issues/15221
 - says: 'flag provided but not defined: -enable-volume-group-snapshots'
@@ -3533,14 +3136,13 @@ messages:
   lasts: true
   means: 'snapshot-controller 8.2 and later no longer knows this flag'
   cure: 'Write --feature-gates=CSIVolumeGroupSnapshot=true in place of --enable-volume-group-snapshots in its Deployment or in the values of its chart, or leave it out.'
-  run: ['kubectl get deploy -A | grep snapshot-controller']
   seen: 'flag provided but not defined: -enable-volume-group-snapshots'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/CHANGELOG/CHANGELOG-8.2.md
 - says: 'failed to get stat for {path}.net.ns'
   lasts: true
   means: 'the configuration of the CSI driver still sends it into the network of a holder pod, which Rook no longer starts'
   cure: 'Restart rook-ceph-operator, which writes the configuration anew. If netNamespaceFilePath is still in it, take it out of the ConfigMap by hand. Without holder pods the nodes themselves must reach the Ceph daemons, so with Multus give each node a way into the public network.'
-  run: ['kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', 'kubectl -n {operator_ns} get configmap rook-ceph-csi-config ceph-csi-config -o yaml | grep netNamespaceFilePath']
+  run: ['kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = rbd: map failed with error failed to get stat for /var/lib/kubelet/plugins/rook-ceph.rbd.csi.ceph.com/rook-ceph.net.ns stat /var/lib/kubelet/plugins/rook-ceph.rbd.csi.ceph.com/rook-ceph.net.ns: no such file or directory'
   source: https://github.com/ceph/ceph-csi/issues/3113
 - says: 'YAML parse error on ceph-csi-drivers/templates/'
@@ -3558,7 +3160,6 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.1'
   means: 'Rook 1.18.0 ignores the mount options {value} in CSI_CEPHFS_KERNEL_MOUNT_OPTIONS, without which the kernel does not speak the protocol of the monitors'
   cure: 'Upgrade Rook to 1.18.1 or later. Until then write the options into spec.csi.cephfs.kernelMountOptions of the CephCluster or into mountOptions of the StorageClass.'
-  run: ['kubectl -n {operator_ns} get clientprofiles.csi.ceph.io -o yaml']
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.0.10:3300:/volumes/csi/csi-vol-1/1 /var/lib/kubelet/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-1,mds_namespace=myfs,_netdev] stderr: mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/issues/16369
 - says: 'mount args: [-t ceph'
@@ -3568,7 +3169,6 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.1'
   means: 'Rook 1.18.0 writes the ClientProfile of the CSI driver once and never changes it, so later mount options ({value}) do not reach the nodes'
   cure: 'Upgrade Rook to 1.18.1 or later. Until then write the options into mountOptions of the StorageClass, or into the ClientProfile by hand.'
-  run: ['kubectl -n {operator_ns} get clientprofiles.csi.ceph.io -o yaml']
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.0.10:3300:/volumes/csi/csi-vol-1/1 /var/lib/kubelet/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-1,mds_namespace=myfs,_netdev] stderr: mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/pull/16399
 - says: 'mount error 22'
@@ -3577,7 +3177,6 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.9'
   means: 'Rook before 1.18.9 takes several mount options ({value}) for one and cuts off the last letter, so the kernel refuses them'
   cure: 'Upgrade Rook to 1.18.9 or later. Until then leave a single option in spec.csi.cephfs.kernelMountOptions of the CephCluster and write the others into mountOptions of the StorageClass.'
-  run: ['kubectl -n {operator_ns} get clientprofiles.csi.ceph.io -o yaml']
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.0.10:3300:/volumes/csi/csi-vol-1/1 /globalmount -o name=csi-cephfs-node,ms_mode=prefer-crc,recover_sessio,_netdev] stderr: mount error 22 = Invalid argument'
   source: https://github.com/rook/rook/commit/0901eeb65
 - says: 'failed to provision volume{...}connecting failed: rados: ret=-110'
@@ -3586,7 +3185,6 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.2'
   means: 'Rook 1.18.0 and 1.18.1 start the CSI controller pods without the Multus network in which the monitors are'
   cure: 'Upgrade Rook to 1.18.2 or later. Until then set ROOK_USE_CSI_OPERATOR: "false" in the ConfigMap rook-ceph-operator-config, which brings back the older CSI pods. Waiting claims go on by themselves.'
-  run: ['kubectl -n {operator_ns} get deploy -o yaml | grep k8s.v1.cni.cncf.io/networks']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/rook/rook/issues/16427
 - says: 'failed to provision volume{...}connecting failed: rados: ret=-110'
@@ -3595,7 +3193,6 @@ messages:
   releases: 'rook >=1.18.0, rook <1.19.1'
   means: 'Rook before 1.19.1 puts only the CSI node plugins on the host network, and the controller pods stay in the pod network, from which the monitors are out of reach'
   cure: 'Upgrade Rook to 1.19.1 or later. With 1.18.2 or later ROOK_ENFORCE_HOST_NETWORK: "true" in the ConfigMap rook-ceph-operator-config helps too. Waiting claims go on by themselves.'
-  run: ['kubectl -n {operator_ns} get deploy -o custom-columns=NAME:.metadata.name,HOST:.spec.template.spec.hostNetwork']
   seen: 'failed to provision volume with StorageClass "ceph-rbd": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/rook/rook/issues/16960
 - says: 'failed to provision volume{...}connecting failed: rados: ret=-110'
@@ -3604,7 +3201,6 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.2'
   means: 'Rook 1.18.0 and 1.18.1 do not put the CSI controller pods on the host network, though ROOK_ENFORCE_HOST_NETWORK asks for it'
   cure: 'Upgrade Rook to 1.18.2 or later. Waiting claims go on by themselves.'
-  run: ['kubectl -n {operator_ns} get deploy -o custom-columns=NAME:.metadata.name,HOST:.spec.template.spec.hostNetwork']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/rook/rook/commit/8a8e1edde
 - says: 'Module rbd not found in directory'
@@ -3613,7 +3209,6 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.3'
   means: 'Rook 1.18.0 to 1.18.2 ignores CSI_RBD_PLUGIN_VOLUME, by which the plugin finds the kernel modules of NixOS'
   cure: 'Upgrade Rook to 1.18.3 or later. Until then set ROOK_USE_CSI_OPERATOR: "false" in the ConfigMap rook-ceph-operator-config.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io -o yaml']
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/6.12.40'
   source: https://github.com/rook/rook/issues/16370
 - says: 'Module ceph not found in directory'
@@ -3622,7 +3217,6 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.3'
   means: 'Rook 1.18.0 to 1.18.2 ignores CSI_CEPHFS_PLUGIN_VOLUME, by which the plugin finds the kernel modules of NixOS'
   cure: 'Upgrade Rook to 1.18.3 or later. Until then set ROOK_USE_CSI_OPERATOR: "false" in the ConfigMap rook-ceph-operator-config.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io -o yaml']
   seen: 'modprobe: FATAL: Module ceph not found in directory /lib/modules/6.12.40'
   source: https://github.com/rook/rook/issues/16370
 - says: 'OOMKilled'
@@ -3632,7 +3226,6 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.8'
   means: 'Rook before 1.18.8 gives the CSI controller pods the limits that were meant for the node plugins, and the other way round'
   cure: 'Upgrade Rook to 1.18.8 or later. Until then raise the memory limits in both CSI_*_PLUGIN_RESOURCE and CSI_*_PROVISIONER_RESOURCE of the ConfigMap rook-ceph-operator-config. Mounted volumes stay mounted.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io -o yaml']
   seen: 'OOMKilled'
   source: https://github.com/rook/rook/commit/23840defd
 - says: ':9070: bind: address already in use'
@@ -3641,7 +3234,6 @@ messages:
   releases: 'rook >=1.15.2, rook <1.16.5'
   means: 'the controller pods of the RBD and the CephFS driver are on the host network, and both want port 9070 for CSI-Addons'
   cure: 'Switch CSI-Addons off if nothing needs it (CSI_ENABLE_CSIADDONS: "false"), or keep the two pods on different nodes. Rook 1.16.5 and later can give them different ports: CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT.'
-  run: ['kubectl -n {operator_ns} get pods -o wide | grep provisioner']
   seen: 'failed to listen on 0.0.0.0:9070: listen tcp 0.0.0.0:9070: bind: address already in use'
   source: https://github.com/rook/rook/commit/f9e6b1d76
 - says: 'not found in the list of registered CSI drivers'
@@ -3650,14 +3242,12 @@ messages:
   releases: 'rook >=1.16.0, rook <1.16.2'
   means: 'with ROOK_USE_CSI_OPERATOR Rook 1.16.0 and 1.16.1 name the drivers after another namespace than the volumes do, if operator and cluster have namespaces of their own'
   cure: 'Upgrade Rook to 1.16.2 or later, which names them after the namespace of the operator again. Do not rename the driver in volumes that exist.'
-  run: ['kubectl get csidriver', 'kubectl get pv -o custom-columns=NAME:.metadata.name,DRIVER:.spec.csi.driver']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/commit/6c1bb750e
 - says: 'fatal error: concurrent map writes'
   in: [csi-resizer]
   means: 'csi-resizer before 2.1.0 ends itself when several volumes cannot be enlarged at the same time'
-  cure: 'It starts again by itself. Look at the events of the claims for the reason why they cannot grow, and mend that. Rook 1.20 brings csi-resizer 2.1.0, which no longer ends.'
-  run: ['kubectl get events -A --field-selector reason=VolumeResizeFailed']
+  cure: It starts again by itself. Repair what keeps the claims from growing. Rook 1.20 brings csi-resizer 2.1.0, which no longer ends.
   seen: 'fatal error: concurrent map writes'
   source: https://github.com/kubernetes-csi/external-resizer/blob/master/CHANGELOG/CHANGELOG-2.1.md
 - says: 'failed to get target node: nodes "{node_name}" not found'
@@ -3671,69 +3261,59 @@ messages:
   lasts: true
   means: 'a class of CSI-Addons has the parameter {key}, which the release that runs does not know'
   cure: 'Correct {key} by the documentation of that release; mostly it is mistyped or belongs to a newer one. Parameters that go to the driver itself stand without this prefix.'
-  run: ['kubectl get volumereplicationclasses,networkfenceclasses -o yaml']
   seen: 'found unknown parameter key "replication.storage.openshift.io/secret-name" with reserved prefix replication.storage.openshift.io/'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/parameters.go
 - says: 'invalid state: multiple Ready ClientProfileReplication CRs'
   lasts: true
   means: 'two ClientProfileReplications apply to the same ClientProfile, and the operator cannot tell which remote cluster is meant'
   cure: 'Delete the one that names the wrong remote ClientProfile. Mirrored images and volumes are not touched.'
-  run: ['kubectl -n {operator_ns} get clientprofilereplications.csi.ceph.io -o yaml']
   seen: 'ERROR invalid state: multiple Ready ClientProfileReplication CRs {"error": "multiple Ready ClientProfileReplication CRs found: [a b]"}'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
 - says: 'found multiple CSI drivers: {first} and {second}'
   lasts: true
   means: 'Velero shall snapshot volumes of {first} and {second} together, and a group can hold only volumes of one driver'
   cure: 'Give the claims of each driver another value of the label velero.io/volume-group, or take the label off.'
-  run: ['kubectl -n {object_ns} get pvc -L velero.io/volume-group -o wide']
   seen: 'failed to determine CSI driver for PVCs in VolumeGroupSnapshot group "app": found multiple CSI drivers: rook-ceph.rbd.csi.ceph.com and rook-ceph.cephfs.csi.ceph.com'
   source: https://github.com/velero-io/velero/blob/main/pkg/backup/actions/csi/pvc_action.go
 - says: 'multiple VolumeGroupSnapshotClasses found for driver "{driver}"'
   lasts: true
   means: 'several VolumeGroupSnapshotClasses of {driver} have the label of Velero, and it does not know which to take'
   cure: 'Leave the label velero.io/csi-volumegroupsnapshot-class on one class only.'
-  run: ['kubectl get volumegroupsnapshotclass --show-labels']
   seen: 'failed to determine VolumeGroupSnapshotClass for CSI driver "rook-ceph.rbd.csi.ceph.com": multiple VolumeGroupSnapshotClasses found for driver "rook-ceph.rbd.csi.ceph.com" with label velero.io/csi-volumegroupsnapshot-class=true'
   source: https://github.com/velero-io/velero/blob/main/pkg/backup/actions/csi/pvc_action.go
 - says: 'is still mounted by other references ['
   lasts: true
   means: 'the volume is mounted a second time on this node, so the kubelet does not let it go: by another PersistentVolume for the same folder, or because the directory of the kubelet is also reached by a second path (bind mount)'
   cure: 'Look at the paths in the message. Another PersistentVolume: end its pods on this node too, and let new pods share one claim. A second path to the kubelet: drain the node, mount that disk at /var/lib/kubelet itself instead of a bind mount, and reboot.'
-  run: ['kubectl get volumeattachment', 'kubectl get pv -o custom-columns=NAME:.metadata.name,HANDLE:.spec.csi.volumeHandle']
   seen: 'GetDeviceMountRefs check failed for volume "site" (UniqueName: "kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com^site") on node "worker1" : the device mount path "/var/lib/kubelet/plugins/kubernetes.io/csi/pv/site/globalmount" is still mounted by other references [/var/lib/kubelet/plugins/kubernetes.io/csi/pv/other/globalmount]'
   source: https://github.com/kubernetes/kubernetes/issues/105323
 - says: 'image not found: RBD image not found'
   lasts: true
   means: 'the RBD image of this volume is no longer in its pool: it was deleted, renamed or moved to the trash outside of Kubernetes'
   cure: 'Do not delete the claim. Look for the image (spec.csi.volumeAttributes.imageName of the PersistentVolume) with "rbd ls" and "rbd trash ls"; "rbd trash restore" brings it back while it lies in the trash, "rbd rename" gives it its name again. If it is gone, restore a backup into a new claim.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,POOL:.spec.csi.volumeAttributes.pool,IMAGE:.spec.csi.volumeAttributes.imageName', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd lspools']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = fail to check rbd image status: (image not found: RBD image not found)'
   source: https://github.com/rook/rook/issues/9986
 - says: 'volumesnapshotclass.snapshot.storage.k8s.io "{snapclass}" not found'
   lasts: true
   means: 'the snapshot asks for VolumeSnapshotClass {snapclass}, which does not exist'
   cure: 'Create VolumeSnapshotClass {snapclass} for the driver of the volume (Rook has examples in deploy/examples/csi), or name an existing one in spec.volumeSnapshotClassName of a new VolumeSnapshot.'
-  run: ['kubectl get volumesnapshotclass']
   seen: 'Failed to get snapshot class with error failed to retrieve snapshot class csi-rbd from the informer: "volumesnapshotclass.snapshot.storage.k8s.io \"csi-rbd\" not found"'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'the discard operation is not supported'
   lasts: true
   means: 'the disk under this volume takes no discards, so its free space cannot be given back to Ceph: above all, ceph-csi opens encrypted RBD volumes without them'
   cure: 'Nothing is broken: the volume only keeps the space that it has ever used. Take the ReclaimSpaceJob away for encrypted volumes. To get the space back, copy the data into a new claim.'
-  run: ['kubectl get reclaimspacecronjobs -A']
   seen: 'fstrim: /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/1/globalmount: the discard operation is not supported'
   source: https://github.com/ceph/ceph-csi/issues/3563
 - says: 'Could not open ''/dev/{disk}'': Permission denied'
   lasts: true
   means: 'the virtual machine runs without root, and the container runtime of this node gives raw block volumes to root only'
   cure: 'Set device_ownership_from_security_context to true in the configuration of containerd (section of the CRI plugin) or CRI-O on all nodes, restart the runtime and start the virtual machine again.'
-  run: ['kubectl get nodes -o wide']
   seen: 'qemu-kvm: -blockdev {"driver":"host_device","filename":"/dev/rootdisk","node-name":"libvirt-2-storage"}: Could not open ''/dev/rootdisk'': Permission denied'
   source: https://github.com/kubevirt/kubevirt/issues/11002
 - says: 'Failed to get "write" lock{...}Is another process using the image'
   means: 'another virtual machine or pod has the same disk open, and QEMU lets only one write to it'
   cure: 'Find who else uses the claim (Used By in "kubectl describe pvc") and stop it. If the other one ran on a node that died, make certain that the node is off before you start the machine again. Never name one claim in two machines, except for a read-only disk or with shareable: true.'
-  run: ['kubectl get vmi -A', 'kubectl get volumeattachment']
   seen: 'server error. command SyncVMI failed: internal error: qemu-kvm: Failed to get "write" lock Is another process using the image [/var/run/kubevirt-private/vmi-disks/data/disk.img]?'
   source: https://github.com/kubevirt/kubevirt/issues/10785
 - says: 'Filesystem has duplicate UUID'
@@ -3746,35 +3326,30 @@ messages:
   lasts: true
   means: 'ceph-csi writes the names of claim and namespace to each CephFS volume, and this Ceph cluster is too old for that'
   cure: 'Set CSI_ENABLE_METADATA to false in the ConfigMap rook-ceph-operator-config (chart ceph-csi-cephfs: provisioner.setmetadata), or upgrade the Ceph cluster.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph versions']
   seen: 'API call not implemented server-side: No handler found for ''fs subvolume metadata set'''
   source: https://github.com/ceph/ceph-csi/issues/3347
 - says: 'parent chain is too long ('
   lasts: true
   means: 'this image is a clone of a clone and so on, more than 16 deep, which the kernel cannot map'
   cure: 'Make the image independent of its parents with "rbd flatten <pool>/<image>" in the toolbox; this copies data and may take long. The pod then mounts it by itself. The data is whole.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,POOL:.spec.csi.volumeAttributes.pool,IMAGE:.spec.csi.volumeAttributes.imageName']
   seen: 'rbd: parent chain is too long (17)'
   source: https://github.com/ceph/ceph-csi/issues/4013
 - says: 'failed to run mkfs.{fs} ({...}unknown option'
   lasts: true
   means: 'mkfsOptions of the StorageClass has an option that mkfs.{fs} does not know, so the new volume cannot be formatted'
   cure: 'Recreate the StorageClass with mkfsOptions that fit the file system in csi.storage.k8s.io/fstype, or without them, and make the claim again; it is still empty.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'failed to run mkfs.xfs ([-m 0 -K /dev/rbd3]) error: exit status 1, output: unknown option -m 0'
   source: https://github.com/ceph/ceph-csi/pull/3692
 - says: 'mount error 3 = No such process'
   lasts: true
   means: 'the monitors are given by name, and the kernel of this node, which mounts the volume, cannot resolve names of Kubernetes services'
   cure: 'Name the monitors by their addresses in the configuration of the CSI driver (spec.monitors of the CephConnection, or ConfigMap ceph-csi-config) or in the volume.'
-  run: ['kubectl -n {ns} get svc -l app=rook-ceph-mon']
   seen: 'mount error 3 = No such process'
   source: https://github.com/coreos/coreos-kubernetes/issues/838
 - says: 'rbd: map failed: (3) No such process'
   lasts: true
   means: 'the monitors are given by name, and the kernel of this node, which maps the image, cannot resolve names of Kubernetes services'
   cure: 'Name the monitors by their addresses in the configuration of the CSI driver (spec.monitors of the CephConnection, or ConfigMap ceph-csi-config).'
-  run: ['kubectl -n {ns} get svc -l app=rook-ceph-mon']
   seen: 'rbd: sysfs write failed rbd: map failed: (3) No such process'
   source: https://github.com/torvalds/linux/blob/master/net/ceph/messenger.c
 - says: 'ceph mount failed with (1) Operation not permitted'
@@ -3788,76 +3363,65 @@ messages:
   lasts: true
   means: 'the folder that the volume names does not exist in this CephFS filesystem'
   cure: 'Compare rootPath of the PersistentVolume with what "ceph fs subvolume getpath" tells or with the folders of the file system, and correct it in a new PersistentVolume; or create the folder, if the volume is new.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,PATH:.spec.csi.volumeAttributes.rootPath']
   seen: 'ceph-fuse[12595]: ceph mount failed with (2) No such file or directory'
   source: https://github.com/ceph/ceph/blob/main/src/ceph_fuse.cc
 - says: 'ceph mount failed with (110) Connection timed out'
   means: 'ceph-fuse got no answer from the monitors or from the MDS of the file system'
   cure: 'See in "ceph status" whether an MDS is active; if so, open ports 3300, 6789 and 6800-7568 from this node to the storage nodes.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph status']
   seen: 'ceph-fuse[1234]: ceph mount failed with (110) Connection timed out'
   source: https://github.com/ceph/ceph/blob/main/src/ceph_fuse.cc
 - says: 'Still connecting to unix:///csi/'
   weak: true
   means: 'the driver container in the same pod has not opened its socket: it crashes, still loads kernel modules, or SELinux keeps the other containers away from it'
-  cure: 'Read the log of the driver container (csi-rbdplugin or csi-cephfsplugin) in this pod first; its error is the cause. If it runs well on a node with SELinux, the side containers must be privileged, as Rook has them.'
-  run: ['kubectl -n {operator_ns} get pods -o wide']
+  cure: Bring the driver container (csi-rbdplugin or csi-cephfsplugin) in this pod to run first. If it runs well on a node with SELinux, the side containers must be privileged, as Rook has them.
   seen: 'W0101 12:00:00.000000       1 connection.go:232] Still connecting to unix:///csi/csi.sock'
   source: https://github.com/rook/rook/pull/4650
 - says: 'expects a pre-provisioned VolumeSnapshotContent {content} but gets a dynamically provisioned one'
   lasts: true
   means: 'the VolumeSnapshot names VolumeSnapshotContent {content} as an existing snapshot, and that content was made for another VolumeSnapshot from a claim'
   cure: 'To take over the snapshot, make a new VolumeSnapshotContent with the same snapshotHandle in spec.source.snapshotHandle and deletionPolicy: Retain, and name it in the VolumeSnapshot.'
-  run: ['kubectl get volumesnapshotcontent -o yaml']
   seen: 'snapshot default/restore expects a pre-provisioned VolumeSnapshotContent snapcontent-1 but gets a dynamically provisioned one'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'is bound, but VolumeSnapshotContent {content} is not bound to the VolumeSnapshot correctly'
   lasts: true
   means: 'VolumeSnapshotContent {content} names another VolumeSnapshot than the one that uses it, mostly after the snapshot was deleted and made again or restored from a backup'
   cure: 'Write name and namespace of the VolumeSnapshot into spec.volumeSnapshotRef of a new VolumeSnapshotContent with the same snapshotHandle, without uid, and let the snapshot use that one. Set deletionPolicy: Retain before you delete the old one.'
-  run: ['kubectl get volumesnapshotcontent -o yaml']
   seen: 'snapshot default/data is bound, but VolumeSnapshotContent snapcontent-1 is not bound to the VolumeSnapshot correctly, could not bind'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'Target PVC {claim} has already been bound, abort'
   lasts: true
   means: 'Velero restores data only into a claim that has no volume yet, and something else gave {claim} one'
   cure: 'See whether the volume that {claim} has now is needed. If not, delete the claim and restore it again; restore into another namespace (--namespace-mappings) if it is.'
-  run: ['kubectl get pvc -A']
   seen: 'Target PVC default/data has already been bound, abort'
   source: https://github.com/velero-io/velero/blob/main/pkg/exposer/generic_restore.go
 - says: 'Failed to wait for VolumeSnapshot {snapshot} to become ReadyToUse within timeout'
   lasts: true
   means: 'the CSI driver did not finish the snapshot {snapshot} in the time that Velero gives it'
   cure: 'Look at the events of the VolumeSnapshot and its VolumeSnapshotContent, and at the log of csi-snapshotter; if they show no error, the snapshot only takes long: raise spec.csiSnapshotTimeout of the Backup (--csi-snapshot-timeout).'
-  run: ['kubectl get volumesnapshot,volumesnapshotcontent -A']
   seen: 'Failed to wait for VolumeSnapshot default/velero-data-1 to become ReadyToUse within timeout 10m0s: context deadline exceeded'
   source: https://github.com/velero-io/velero/blob/main/pkg/backup/actions/csi/pvc_action.go
 - says: 'during the server starting, mark it as'
   lasts: true
   means: 'the pod of Velero was started again while this backup or restore ran, mostly since it hit its memory limit, and Velero does not continue one'
   cure: 'Raise the memory limit of the Deployment velero if its last state is OOMKilled, then start the backup or restore again.'
-  run: ['kubectl -n {object_ns} describe pods -l deploy=velero']
   seen: 'found a backup with status "InProgress" during the server starting, mark it as "Failed"'
   source: https://github.com/velero-io/velero/blob/main/pkg/cmd/server/server.go
 - says: 'unexpected directory structure for host-pods volume'
   lasts: true
   means: 'the node-agent of Velero looks for the files of pods below /var/lib/kubelet/pods, and the kubelet of this cluster keeps them elsewhere'
   cure: 'Set hostPath of the volume host-pods of the DaemonSet node-agent (chart: nodeAgent.podVolumePath) to the real folder: MicroK8s /var/snap/microk8s/common/var/lib/kubelet/pods, k0s /var/lib/k0s/kubelet/pods, RancherOS /opt/rke/var/lib/kubelet/pods.'
-  run: ['kubectl -n {object_ns} get daemonset node-agent -o yaml']
   seen: 'An error occurred: unexpected directory structure for host-pods volume, ensure that the host-pods volume corresponds to the pods subdirectory of the kubelet root directory'
   source: https://github.com/velero-io/velero/issues/7286
 - says: 'expected one matching path: {path}, got 0'
   lasts: true
   means: 'the node-agent of Velero does not see the volume of the pod below {path}: its folder host-pods is not that of the kubelet, or it may not read it'
   cure: 'Compare hostPath of the volume host-pods of the DaemonSet node-agent with the directory of the kubelet. On OpenShift and with SELinux run node-agent privileged. Only running pods can be backed up this way.'
-  run: ['kubectl -n {object_ns} get daemonset node-agent -o yaml']
   seen: 'error exposing host path for pod volume: expected one matching path: /host_pods/1/volumes/*/pvc-1, got 0'
   source: https://github.com/velero-io/velero/blob/main/site/content/docs/main/file-system-backup.md
 - says: 'resolveSymlink: lstat /var/lib/kubelet: no such file or directory'
   lasts: true
   means: 'Velero copies a raw block volume, and its node-agent does not see /var/lib/kubelet of the node, which it needs for that'
   cure: 'Mount the hostPath /var/lib/kubelet/plugins into the DaemonSet node-agent under the same path, and run it privileged (velero install --privileged-node-agent); with the chart add it to nodeAgent.extraVolumes and extraVolumeMounts.'
-  run: ['kubectl -n {object_ns} get daemonset node-agent -o yaml']
   seen: 'data path backup failed: Failed to run kopia backup: unable to get local block device entry: resolveSymlink: lstat /var/lib/kubelet: no such file or directory'
   source: https://github.com/velero-io/velero/issues/7947
 - says: 'persistentvolumeclaims "{claim}" already exists. Warning: the in-cluster version is different than the backed-up version'
@@ -3870,20 +3434,17 @@ messages:
   lasts: true
   means: 'disk {disk} of the virtual machine cannot be part of its snapshot, as there is no VolumeSnapshotClass for the driver of StorageClass {snapclass}'
   cure: 'Create a VolumeSnapshotClass with the same driver as the provisioner of {snapclass} (Rook has examples in deploy/examples/csi), then take the snapshot of the machine again.'
-  run: ['kubectl get storageclass,volumesnapshotclass']
   seen: 'No VolumeSnapshotClass: Volume snapshots are not configured for this StorageClass [ceph-block] [rootdisk]'
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/storage/snapshot/snapshot.go
 - says: 'Restore target VMI must be powered off before restore operation'
   lasts: true
   means: 'a virtual machine can be put back to a snapshot only while it is off'
   cure: 'Stop the machine (virtctl stop) and create the VirtualMachineRestore again; or set targetReadinessPolicy: StopTarget in it, which stops the machine by itself.'
-  run: ['kubectl get vmi -A']
   seen: 'Restore target VMI must be powered off before restore operation'
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/storage/snapshot/restore.go
 - says: 'Cannot update vm disks or volumes until snapshot "{snapshot}" completes'
   means: 'the disks of a virtual machine cannot be changed while its snapshot {snapshot} is being taken'
   cure: 'Wait for the snapshot. If it does not end, the events of its VolumeSnapshots tell why; delete the VirtualMachineSnapshot to give it up.'
-  run: ['kubectl get vmsnapshot,volumesnapshot -A']
   seen: 'Cannot update vm disks or volumes until snapshot "before-upgrade" completes'
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/storage/admitters/vm-storage-status.go
 - says: 'EvictionStrategy is set but vmi is not migratable'
@@ -3891,14 +3452,12 @@ messages:
   lasts: true
   means: 'this virtual machine shall move to another node instead of being stopped, and it cannot: the rest of the message says why'
   cure: 'For disks that are not shared, use ReadWriteMany claims with volumeMode Block on Ceph RBD. Or set evictionStrategy: None (or LiveMigrateIfPossible), so that a drain may stop the machine; else its node cannot be drained.'
-  run: ['kubectl get pvc -A']
   seen: 'EvictionStrategy is set but vmi is not migratable; cannot migrate VMI: host-model CPU is not supported'
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/virt-handler/vm.go
 - says: 'DataVolume {disk} exceeds quota limits'
   lasts: true
   means: 'the ResourceQuota of the namespace leaves no room for the disk {disk}'
   cure: 'Delete claims that are no longer needed, or raise requests.storage and persistentvolumeclaims of the ResourceQuota. The pods that import a disk also count for CPU and memory.'
-  run: ['kubectl -n {object_ns} describe resourcequota']
   seen: 'DataVolume root exceeds quota limits'
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/virt-controller/watch/vm/vm.go
 - says: 'is invalid because it has invalid backing file'
@@ -3916,8 +3475,7 @@ messages:
 - says: 'dial unix /csi/csi-provisioner.sock: connect:'
   weak: true
   means: 'the driver container of this controller pod does not run, so the containers beside it have nobody to ask'
-  cure: 'Read the log of the container csi-rbdplugin or csi-cephfsplugin in the same pod, also of its last run: its error is the cause.'
-  run: ['kubectl -n {operator_ns} get pods -o wide']
+  cure: 'Bring the container csi-rbdplugin or csi-cephfsplugin in the same pod to run: its error is the cause.'
   seen: 'rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing dial unix /csi/csi-provisioner.sock: connect: no such file or directory"'
   source: https://github.com/rook/rook/issues/3312
 - says: 'fsconfig system call failed: {device}: Can''t open blockdev'
@@ -3930,7 +3488,6 @@ messages:
   lasts: true
   means: 'the file system of this volume is damaged in a way that is not repaired without asking, mostly after a node or the network broke off in the middle of writing'
   cure: 'Stop all pods of the volume and take a snapshot of the image first ("rbd snap create"). Then map it in the direct-mount pod of Rook and run "e2fsck -f <device>" there; look at what it puts into lost+found. Never format the volume.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,POOL:.spec.csi.volumeAttributes.pool,IMAGE:.spec.csi.volumeAttributes.imageName']
   seen: '/dev/rbd1: UNEXPECTED INCONSISTENCY; RUN fsck MANUALLY. (i.e., without -a or -p options)'
   source: https://github.com/rook/rook/issues/11201
 - says: 'cannot mount {device} read-only'
@@ -3949,28 +3506,24 @@ messages:
   lasts: true
   means: 'mountOptions of the StorageClass has ro, and the driver must write once to a new volume'
   cure: 'Take ro out of mountOptions of the StorageClass by recreating it, and of the PersistentVolume if it exists. To read only, set readOnly: true at volumeMounts or persistentVolumeClaim of the pod.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'chmod /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount/0001-0024-1-0000000000000001-2: read-only file system'
   source: https://github.com/ceph/ceph-csi/issues/952
 - says: 'CSI driver does not support snapshot restore'
   lasts: true
   means: 'the claim shall be filled from a snapshot, and the driver of its StorageClass cannot do that'
   cure: 'Name a StorageClass of the driver that made the snapshot, which for Ceph is the RBD or the CephFS driver.'
-  run: ['kubectl get storageclass']
   seen: 'failed to provision volume with StorageClass "local": CSI driver does not support snapshot restore: controller CREATE_DELETE_SNAPSHOT capability is not reported'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'CSI driver does not support clone operations'
   lasts: true
   means: 'the claim shall be a copy of another claim, and the driver of its StorageClass cannot copy volumes'
   cure: 'Name the StorageClass of the claim to copy, if its driver can clone (RBD and CephFS can). Otherwise make an empty claim and copy the files with a pod that mounts both.'
-  run: ['kubectl get storageclass']
   seen: 'failed to provision volume with StorageClass "local": CSI driver does not support clone operations: controller CLONE_VOLUME capability is not reported'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'CSI driver {driver} does not support ControllerCreateSnapshot'
   lasts: true
   means: 'csi-snapshotter runs beside the driver {driver}, which cannot take snapshots, so it ends itself again and again'
   cure: 'Remove the container csi-snapshotter from this controller pod; for Rook and the CSI operator switch the snapshotter of this driver off (snapshotPolicy: none in the Driver). If {driver} should be able to, its image is too old.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io -o yaml']
   seen: 'CSI driver cephfs.csi.ceph.com does not support ControllerCreateSnapshot'
   source: https://github.com/ceph/ceph-csi/issues/1593
 - says: 'fscrypt: unsupported state metadata='
@@ -3983,14 +3536,12 @@ messages:
   lasts: true
   means: 'encryptionType of the StorageClass is {type}, and CephFS can encrypt only file by file'
   cure: 'Recreate the StorageClass with encryptionType: file, which needs a kernel with fscrypt for CephFS (6.6 or later), or without encrypted; or use an RBD StorageClass.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'unsupported encryption type block. only supported type is ''file'''
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go
 - says: 'missing vault CA in secret {secret}'
   lasts: true
   means: 'the certificate authority for the key store Vault shall come from key {secret} of the CSI secret (vaultCAFromSecret), which has no such key'
   cure: 'Add key {secret} with the certificate in PEM form to the secret that the StorageClass names, or correct vaultCAFromSecret in the configuration of the key store. Volumes that wait are tried again by themselves.'
-  run: ['kubectl -n {operator_ns} get secrets']
   seen: 'failed to initialize Vault certificates: missing vault CA in secret vault-ca'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/kms/vault.go
 - says: 'ambiguous backingSnapshotID {snapshot} in'
@@ -4003,14 +3554,12 @@ messages:
   lasts: true
   means: 'the group that is mirrored still has a VolumeReplication, which must go first'
   cure: 'Delete the VolumeGroupReplication, which takes both away in the right order. If it is gone already, delete the VolumeReplication that the content names.'
-  run: ['kubectl get volumegroupreplication,volumereplication -A']
   seen: 'cannot delete VolumeGroupReplicationContent resource, until dependent VolumeReplication instance is deleted'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/volumegroupreplicationcontent_controller.go
 - says: 'CSI driver "{driver}" incorrectly identifies itself as "{other}"'
   lasts: true
   means: 'the csi-addons container is told to watch driver {driver}, and the socket beside it belongs to {other}'
   cure: 'Give both containers of the pod the same driver name, or let the operator write the pod again: delete the DaemonSet, which it makes anew.'
-  run: ['kubectl -n {operator_ns} get daemonset']
   seen: 'CSI driver "rbd.csi.ceph.com" incorrectly identifies itself as "rook-ceph.rbd.csi.ceph.com"'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/sidecar/internal/volume-condition/volume/driver.go
 - says: 'create {...}: Permission denied'
@@ -4021,7 +3570,6 @@ messages:
   releases: 'rook >=1.20'
   means: 'the kubelet does not hand CephFS volumes to the group of the pod (fsGroup), since Rook 1.20 no longer sets fsGroupPolicy for their driver'
   cure: 'Set spec.fsGroupPolicy: File in the Driver of CephFS (chart ceph-csi-drivers: drivers.cephfs.fsGroupPolicy), then start the pod again. If the operator cannot change the CSIDriver object, delete that object, which it makes anew.'
-  run: ['kubectl get csidriver -o custom-columns=NAME:.metadata.name,POLICY:.spec.fsGroupPolicy', 'kubectl -n {operator_ns} get drivers.csi.ceph.io']
   seen: 'mkdir: can''t create directory ''/data/files'': Permission denied'
   source: https://github.com/rook/rook/issues/17763
 - says: 'failed to load rbd kernel module ('
@@ -4046,7 +3594,6 @@ messages:
   releases: 'rook >=1.20'
   means: 'the ClientProfile for this volume lacks the mount options that spec.csi.cephfs.kernelMountOptions of the CephCluster asks for ({value}): Rook 1.20 does not write them into profiles that exist'
   cure: 'Set ms_mode in the ClientProfile of the filesystem and of its subvolume groups: spec.cephFs.kernelMountOptions, for example ms_mode: prefer-crc. With the chart ceph-csi-drivers set kernelMountOptions in its values too. The mount is tried again by itself.'
-  run: ['kubectl -n {operator_ns} get clientprofiles.csi.ceph.io -o yaml']
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.0.10:3300:/volumes/csi/csi-vol-1/1 /var/lib/kubelet/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-1,mds_namespace=myfs,_netdev] stderr: mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/issues/17885
 - says: 'Snapshot is not supported for this volumeSource type [{disk}]'
@@ -4071,70 +3618,60 @@ messages:
 - says: 'Unable to determine if PVC {claim} is shared, live migration requires'
   means: 'virt-handler does not know the claim {claim} of this machine yet, so it does not dare to move the machine'
   cure: 'Wait until the machine runs and its volumes are bound; the condition LiveMigratable is set anew then. If it stays, the claim was deleted or made again while the machine ran: stop and start the machine.'
-  run: ['kubectl get pvc -A']
   seen: 'cannot migrate VMI: Unable to determine if PVC root is shared, live migration requires that all PVCs must be shared (using ReadWriteMany access mode)'
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/virt-handler/vm.go
 - says: 'Unable to trigger hotplug population, claim {claim} not found'
   lasts: true
   means: 'a disk was added to the running virtual machine whose claim {claim} does not exist'
   cure: 'Create the claim or DataVolume {claim} in the namespace of the machine, or take the disk off again with "virtctl removevolume".'
-  run: ['kubectl -n {object_ns} get pvc,datavolume']
   seen: 'Unable to trigger hotplug population, claim data2 not found'
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/virt-controller/watch/vmi/volume-hotplug.go
 - says: 'Importer pod cannot be scheduled'
   weak: true
   means: 'the pod that fills the disk finds no node: mostly its volume cannot be reached from the free nodes, or the namespace has not enough CPU and memory left'
   cure: 'Look at the events of the pod importer-* in this namespace: the scheduler tells there what is missing. Its requests are set in spec.config.podResourceRequirements of the CDI resource.'
-  run: ['kubectl -n {object_ns} describe pods -l app=containerized-data-importer']
   seen: 'Importer pod cannot be scheduled'
   source: https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/controller/datavolume/conditions.go
 - says: 'cannot create new backup repo for read-only backup storage location'
   lasts: true
   means: 'files of this namespace are to be backed up for the first time, and the place for the backups is set to read-only'
   cure: 'Set accessMode: ReadWrite in the BackupStorageLocation, if this cluster may write there; a second cluster that only restores must keep it ReadOnly.'
-  run: ['kubectl get backupstoragelocations -A']
   seen: 'cannot create new backup repo for read-only backup storage location velero/default'
   source: https://github.com/velero-io/velero/blob/main/pkg/repository/provider/unified_repo.go
 - says: 'PV {volume} for PVC {claim} is not CSI provisioned'
   lasts: true
   means: 'Velero shall snapshot several volumes together, and {volume} of claim {claim} was not made by a CSI driver'
   cure: 'Take the label velero.io/volume-group off the claim {claim}; its files can be backed up with the annotation backup.velero.io/backup-volumes at its pod.'
-  run: ['kubectl get pv']
   seen: 'PV nfs-1 for PVC data is not CSI provisioned'
   source: https://github.com/velero-io/velero/blob/main/pkg/backup/actions/csi/pvc_action.go
 - says: 'Unable to find user supplied moverServiceAccount'
   lasts: true
   means: 'moverServiceAccount of the ReplicationSource or ReplicationDestination names a ServiceAccount that does not exist in its namespace'
   cure: 'Create the ServiceAccount, or leave moverServiceAccount out; VolSync then makes one of its own.'
-  run: ['kubectl -n {object_ns} get serviceaccounts']
   seen: 'Unable to find user supplied moverServiceAccount'
   source: https://github.com/backube/volsync/blob/main/internal/controller/utils/sahandler.go
 - says: 'ReplicationDestination latestImage is not a volumesnapshot'
   lasts: true
   means: 'the claim is to be filled from a ReplicationDestination that writes straight into a volume and so has no snapshot to copy'
   cure: 'Set copyMethod: Snapshot in the ReplicationDestination and trigger it once more; the claim is filled when the snapshot is ready.'
-  run: ['kubectl -n {object_ns} get replicationdestination -o yaml']
   seen: 'ReplicationDestination latestImage is not a volumesnapshot'
   source: https://github.com/backube/volsync/blob/main/internal/controller/volumepopulator_controller.go
 - says: 'in-tree volume volume plugin "{driver}" cannot use volume populator'
   lasts: true
   means: 'the claim is to be filled by VolSync, and its StorageClass belongs to {driver}, a driver of the old kind that cannot do that'
   cure: 'Name a StorageClass with a CSI driver in the claim, for Ceph those of Rook.'
-  run: ['kubectl get storageclass']
   seen: 'in-tree volume volume plugin "kubernetes.io/rbd" cannot use volume populator'
   source: https://github.com/backube/volsync/blob/main/internal/controller/volumepopulator_controller.go
 - says: 'bad geometry: block count {blocks} exceeds size of device'
   lasts: true
   means: 'the image of this volume is smaller than the file system in it: it was shrunk, or restored into a smaller image'
   cure: 'Do not run fsck. Make the image at least as large again as the file system with "rbd resize --size" in the toolbox (blocks times 4 KiB), then mount it. What lay beyond the end of a shrunk image is lost; restore that from a backup.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,SIZE:.spec.capacity.storage,IMAGE:.spec.csi.volumeAttributes.imageName']
   seen: 'EXT4-fs (rbd0): bad geometry: block count 2621440 exceeds size of device (1310720 blocks)'
   source: https://github.com/torvalds/linux/blob/master/fs/ext4/super.c
 - says: 'because of unsupported optional features ('
   lasts: true
   means: 'the file system of this volume was made with features that the kernel of this node is too old for'
   cure: 'Let the pod run on a node with a newer kernel, or upgrade the kernel of this one. The data is whole; do not format the volume.'
-  run: ['kubectl get nodes -o wide']
   seen: 'EXT4-fs (rbd0): couldn''t mount RDWR because of unsupported optional features (10000)'
   source: https://github.com/torvalds/linux/blob/master/fs/ext4/super.c
 - says: 'resize2fs: Superblock checksum does not match superblock'
@@ -4151,7 +3688,6 @@ messages:
 - says: 'Device luks-{...}is still in use'
   means: 'the encrypted volume cannot be closed, since something on this node still has it mounted or open'
   cure: 'Delete the pods on this node that use the volume. If none is left, "lsblk" and "grep luks /proc/*/mountinfo" on the node show the process that keeps it; end that, or drain and reboot the node.'
-  run: ['kubectl get volumeattachment']
   seen: 'Device luks-rbd-0001-0009-rook-ceph-0000000000000002-1 is still in use.'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/cryptsetup.go
 - says: 'Metadata CRC error detected at'
@@ -4170,7 +3706,6 @@ messages:
   lasts: true
   means: 'the manifest is written for the old version v1beta1 of snapshots, which the installed definitions (CRDs) no longer serve'
   cure: 'Write apiVersion: snapshot.storage.k8s.io/v1 instead; the fields are the same. If a program asks for the old version, upgrade that.'
-  run: ['kubectl get crd volumesnapshotclasses.snapshot.storage.k8s.io -o jsonpath=''{.spec.versions[*].name}''']
   seen: 'unable to recognize "snapshotclass.yaml": no matches for kind "VolumeSnapshotClass" in version "snapshot.storage.k8s.io/v1beta1"'
   source: https://github.com/kubernetes/website/issues/26684
 - says: 'no matches for kind "VolumeSnapshot{kind}" in version "snapshot.storage.k8s.io/v1alpha1"'
@@ -4183,55 +3718,47 @@ messages:
   lasts: true
   means: 'another backup, restore or clean-up works on the same restic repository, or one died and left its lock'
   cure: 'Wait if one runs. If none does, set spec.restic.unlock of the ReplicationSource to a new word, such as the date: the next run takes stale locks away first. Give each ReplicationSource a repository of its own.'
-  run: ['kubectl get jobs -A']
   seen: 'unable to create lock in backend: repository is already locked by PID 20 on volsync-src-data-x7k2p by  (UID 0, GID 0)'
   source: https://github.com/backube/volsync/blob/main/docs/usage/restic/index.rst
 - says: 'some files/attrs were not transferred (see previous errors) (code 23)'
   lasts: true
   means: 'the mover pod of VolSync may not read all files or may not set their owners, since it runs without root'
   cure: 'Give it the user of the application in moverSecurityContext of the ReplicationSource and ReplicationDestination. If files of several users must keep their owners, annotate the namespace with volsync.backube/privileged-movers=true.'
-  run: ['kubectl get replicationsources.volsync.backube,replicationdestinations.volsync.backube -A']
   seen: 'rsync error: some files/attrs were not transferred (see previous errors) (code 23) at main.c(1330) [sender=3.2.5]'
   source: https://github.com/backube/volsync/blob/main/docs/usage/permissionmodel.rst
 - says: 'source Volume ID {volume} not found'
   lasts: true
   means: 'the volume to take a snapshot of is not in Ceph: its image was deleted or moved outside of Kubernetes'
   cure: 'Look for the image (spec.csi.volumeAttributes.imageName of the PersistentVolume) with "rbd ls" and "rbd trash ls"; "rbd trash restore" brings it back while it lies in the trash. Do not delete the claim before.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,IMAGE:.spec.csi.volumeAttributes.imageName']
   seen: 'failed to take snapshot of the volume: rpc error: code = NotFound desc = source Volume ID 0001-0009-rook-ceph-0000000000000002-1 not found'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go
 - says: 'snapshot handle {snapshot} is not available'
   means: 'the claim is to be filled from snapshot {snapshot}, which the CSI driver has not taken yet'
-  cure: 'Wait until the VolumeSnapshot is ready; its events and those of its VolumeSnapshotContent tell what is missing. The claim follows by itself.'
-  run: ['kubectl get volumesnapshot,volumesnapshotcontent -A']
+  cure: Wait until the VolumeSnapshot is ready, or repair what keeps it from that. The claim follows by itself.
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name backup: snapshot handle backup is not available'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'failed to delete snapshot content {content}: snapshotHandle is missing'
   lasts: true
   means: 'VolumeSnapshotContent {content} shall go, but it never got a snapshot in Ceph, so the driver has nothing to delete and the object stays'
   cure: 'See in "kubectl describe" that status.snapshotHandle is empty and no VolumeSnapshot is being taken. Then remove the finalizers of {content}; nothing is left behind in Ceph.'
-  run: ['kubectl get volumesnapshotcontent {content} -o yaml']
   seen: 'failed to delete snapshot content snapcontent-1: snapshotHandle is missing'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/sidecar-controller/csi_handler.go
 - says: 'CSI driver neither supports controller resize nor node resize'
   lasts: true
   means: 'csi-resizer runs beside a driver that cannot enlarge volumes, so it ends itself again and again'
   cure: 'Remove the container csi-resizer from this controller pod. If the driver is one of Ceph, its image is older than the side containers: take the images of one Rook release.'
-  run: ['kubectl -n {operator_ns} get pods -o custom-columns=NAME:.metadata.name,IMAGES:.spec.containers[*].image']
   seen: 'CSI driver neither supports controller resize nor node resize'
   source: https://github.com/kubernetes-csi/external-resizer/blob/master/pkg/resizer/csi_resizer.go
 - says: 'code = Unavailable desc = error reading from server: EOF'
   weak: true
   means: 'the driver container ended while it worked on this request: it crashed or hit its memory limit'
-  cure: 'Read the log of the last run of the driver container in the same pod ("kubectl logs -p -c csi-rbdplugin" or csi-cephfsplugin). After OOMKilled raise its memory limit; after a panic upgrade ceph-csi with Rook. The request is repeated by itself.'
-  run: ['kubectl -n {operator_ns} get pods -o wide']
+  cure: If the driver container in the same pod was OOMKilled, raise its memory limit; after a panic upgrade ceph-csi with Rook. The request is repeated by itself.
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Unavailable desc = error reading from server: EOF'
   source: https://github.com/ceph/ceph-csi/issues/3935
 - says: 'desc = missing or empty clusterID'
   lasts: true
   means: 'the VolumeGroupSnapshotClass of CephFS does not say which Ceph cluster is meant'
   cure: 'Recreate the VolumeGroupSnapshotClass with parameters.clusterID set to the namespace of the CephCluster, and take the group snapshot again.'
-  run: ['kubectl get volumegroupsnapshotclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = missing or empty clusterID'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/groupcontrollerserver.go
 - says: 'XFS ({device}): Metadata corruption detected at'
@@ -4253,7 +3780,6 @@ messages:
   lasts: true
   means: 'the kernel of this node does not know the type of the key of {user}, which is mostly the newer aes256k'
   cure: 'Upgrade the nodes to Linux 7.0 or a kernel that has it from there (Talos 1.14). Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Volumes that are mounted go on.'
-  run: ['kubectl get nodes -o wide', 'kubectl -n {ns} get cephcluster -o jsonpath=''{.items[*].spec.security.cephx}''']
   seen: 'rbd: failed to add secret ''csi-rbd-node.2'' to kernel rbd: map failed: (524) Unknown error 524'
   source: https://github.com/siderolabs/talos/issues/14385
 - says: 'failed to get device for stagingtarget path'
@@ -4261,76 +3787,65 @@ messages:
   lasts: true
   means: 'the kubelet of newer Kubernetes does not tell ceph-csi where the volume is staged, and ceph-csi before 3.8 needs that to make its file system larger'
   cure: 'Upgrade Rook to 1.11 or later, which brings ceph-csi 3.8; the file system then grows by itself. The image of the volume is large enough already: until then its file system can be made larger by hand on the node, with resize2fs (ext4) or xfs_growfs (xfs), while the pod runs.'
-  run: ['kubectl -n {operator_ns} get deployment rook-ceph-operator -o wide']
   seen: 'NodeExpandVolume.NodeExpandVolume failed for volume "pvc-2db0ad94" : Expander.NodeExpand failed to expand the volume : rpc error: code = Internal desc = failed to get device for stagingtarget path /var/lib/kubelet/pods/06ea39f5/volumes/kubernetes.io~csi/pvc-2db0ad94/mount'
   source: https://github.com/ceph/ceph-csi/issues/3623
 - says: 'fetching NodeStageSecretRef {secret} failed: secrets {...}not found'
   lasts: true
   means: 'the volume was made with the Secret {secret} (namespace/name), and that one is gone'
   cure: 'The data is whole. Restart the Rook operator first: it writes the Secrets in the namespace of the CephCluster again (external Ceph cluster: run its import script again). If this one lies elsewhere, create it with exactly this namespace and name, and copy userID and userKey from the Secret that Rook keeps now: a volume never changes the name of its Secret.'
-  run: ['kubectl -n {ns} get secret']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : fetching NodeStageSecretRef rook-ceph/rook-csi-rbd-node failed: secrets "rook-csi-rbd-node" not found'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_attacher.go
 - says: 'fetching NodePublishSecretRef {secret} failed: secrets {...}not found'
   lasts: true
   means: 'the volume was made with the Secret {secret} (namespace/name), and that one is gone'
   cure: 'The data is whole. Restart the Rook operator first: it writes the Secrets in the namespace of the CephCluster again (external Ceph cluster: run its import script again). If this one lies elsewhere, create it with exactly this namespace and name, and copy userID and userKey from the Secret that Rook keeps now: a volume never changes the name of its Secret.'
-  run: ['kubectl -n {ns} get secret']
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : fetching NodePublishSecretRef rook-ceph/rook-csi-rbd-node failed: secrets "rook-csi-rbd-node" not found'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_mounter.go
 - says: 'failed to load secret "{secret}": secrets {...}not found'
   lasts: true
   means: 'the volume was made with the Secret {secret} (namespace/name), and that one is gone'
   cure: 'The data is whole. Restart the Rook operator first: it writes the Secrets in the namespace of the CephCluster again (external Ceph cluster: run its import script again). If this one lies elsewhere, create it with exactly this namespace and name, and copy userID and userKey from the Secret that Rook keeps now: a volume never changes the name of its Secret.'
-  run: ['kubectl -n {ns} get secret']
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : failed to load secret "rook-ceph/rook-csi-rbd-provisioner": secrets "rook-csi-rbd-provisioner" not found'
   source: https://github.com/kubernetes-csi/external-attacher/blob/release-4.12/pkg/controller/csi_handler.go
 - says: 'volume mode "Ephemeral" not supported by driver {driver} (only supports'
   lasts: true
   means: 'the pod names the driver {driver} directly among its volumes (csi:), and that driver serves only volumes of claims'
   cure: 'Use a claim instead. If the volume should live and die with the pod, write ephemeral.volumeClaimTemplate with a StorageClass of Rook into that volume of the pod.'
-  run: ['kubectl get csidriver']
   seen: 'MountVolume.SetUp failed for volume "data" : volume mode "Ephemeral" not supported by driver rook-ceph.rbd.csi.ceph.com (only supports ["Persistent"])'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_mounter.go
 - says: 'volume mode "Ephemeral" not supported by driver {driver} (no CSIDriver object)'
   lasts: true
   means: 'the pod names the driver {driver} directly among its volumes (csi:), and no driver of this name is installed'
-  cure: 'For Ceph use a claim with a StorageClass of Rook: its volumes cannot be named directly in a pod. For another driver compare the name with the list below, or install the driver.'
-  run: ['kubectl get csidriver']
+  cure: 'For Ceph use a claim with a StorageClass of Rook: its volumes cannot be named directly in a pod. For another driver correct its name in the pod, or install the driver.'
   seen: 'MountVolume.SetUp failed for volume "data" : volume mode "Ephemeral" not supported by driver rbd.csi.ceph.com (no CSIDriver object)'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_mounter.go
 - says: 'requested read-only file system'
   lasts: true
   means: 'the pod mounts the claim read-only, and a file system can grow only where it is mounted writable'
   cure: 'Nothing is lost. Stop the pods that mount the claim read-only, let a pod mount it writable until "kubectl get pvc" shows the new size, and start the others again.'
-  run: ['kubectl -n {object_ns} get pvc']
   seen: 'MountVolume.NodeExpandVolume failed for volume "pvc-1" requested read-only file system'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/util/operationexecutor/operation_generator.go
 - says: 'volume uses the ReadWriteOncePod access mode and is already in use by another pod'
   means: 'the claim may be used by one pod only (ReadWriteOncePod), and another pod on this node has it'
   cure: 'End the other pod first. If several pods should share the data, copy it into a new claim with ReadWriteOnce (pods of one node) or, on CephFS, ReadWriteMany.'
-  run: ['kubectl -n {object_ns} get pods -o wide']
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : volume uses the ReadWriteOncePod access mode and is already in use by another pod'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/util/operationexecutor/operation_generator.go
 - says: 'found PV object {volume} but its pv.Spec.ClaimRef.UID {old} does not point to claim.UID'
   lasts: true
   means: 'volume {volume} belongs to an earlier claim of the same name, which was deleted and made again or restored from a backup'
   cure: 'The data is whole. Set the reclaim policy of {volume} to Retain first. Then delete the new claim, take uid and resourceVersion out of spec.claimRef of {volume}, and make the claim again with spec.volumeName: {volume}.'
-  run: ['kubectl get pv {volume} -o yaml']
   seen: 'Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], failed to process volumes=[data]: error processing PVC shop/data: found PV object pvc-1 but its pv.Spec.ClaimRef.UID 11 does not point to claim.UID 22'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
 - says: 'globalmount: file exists'
   lasts: true
   means: 'the old mount of the volume on this node is dead, since its client was blocklisted or its ceph-fuse process ended, and it blocks the folder'
   cure: 'End all pods that use the volume on this node; the dead mount then goes with them, and new pods mount afresh. If it stays, drain the node and reboot it.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : kubernetes.io/csi: attacher.MountDevice failed to create dir "/var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/ab12/globalmount":  mkdir /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/ab12/globalmount: file exists'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_attacher.go
 - says: 'failed to remove dir [{path}]: remove {...}: directory not empty'
   lasts: true
   means: 'files lie in the folder where the volume was mounted: something wrote there while it was not mounted, so the pod does not end'
   cure: 'Look with "findmnt" on the node that nothing is mounted at or below {path}: deleting below a mount deletes the data in Ceph. Then move the files elsewhere. The kubelet removes the empty folder by itself, and the pod ends.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
   seen: 'UnmountVolume.TearDown failed for volume "data" : kubernetes.io/csi: Unmounter.TearDownAt failed to clean mount dir [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount]: kubernetes.io/csi: failed to remove dir [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount]: remove /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: directory not empty'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_mounter.go
 - says: 'found, but error not a directory occurred when trying to remove the volumes dir'
@@ -4358,13 +3873,11 @@ messages:
   lasts: true
   means: 'the kubelets of Kubernetes 1.24.0 to 1.27.1 sometimes unmount a volume twice; the second time fails, and the node never gives the volume free'
   cure: 'Restart the kubelet of this node; running pods go on. Kubernetes 1.24.14, 1.25.10, 1.26.5, 1.27.2 and later do not have this fault.'
-  run: ['kubectl get volumeattachment']
   seen: 'kubernetes.io/csi: UnmountDevice failed to load volume data file [/var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/9ea2]: kubernetes.io/csi: failed to open volume data file'
   source: https://github.com/kubernetes/kubernetes/pull/116138
 - says: 'for CSI driver "{driver}" failed. Another driver with the same name is already registered'
   means: 'a second node plugin on this node wants the same driver name {driver}: ceph-csi is installed twice, or the old pod has not ended'
   cure: 'A pod that hangs in Terminating must end first. Of two installations only one can serve {driver}: give the newer one another name before it has volumes (Rook 1.13 to 1.19: CSI_DRIVER_NAME_PREFIX in the ConfigMap rook-ceph-operator-config), since a volume keeps the name of its driver.'
-  run: ['kubectl get pods -A -o wide --field-selector spec.nodeName={node}']
   seen: 'RegisterPlugin error -- plugin registration failed with err: kubernetes.io/csi: RegisterPlugin for CSI driver "rbd.csi.ceph.com" failed. Another driver with the same name is already registered with a higher supported version: "1.0.0"'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_plugin.go
 - says: 'failed to parse node''s "csi.volume.kubernetes.io/nodeid" annotation value'
@@ -4377,29 +3890,25 @@ messages:
 - says: 'volume is still in use by node, according to Node status'
   weak: true
   means: 'the node that had the volume last still lists it as in use: its pod has not ended there, or the unmount fails'
-  cure: 'A moment is normal. If it lasts, look for pods of that node that hang in Terminating, and into the log of its node plugin.'
-  run: ['kubectl get volumeattachment']
+  cure: A moment is normal. If it lasts, end the pods of that node that hang in Terminating, and bring its node plugin to run.
   seen: 'DetachVolume failed for volume "pvc-1" (UniqueName: "kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com^0001") on node "node-1" : volume is still in use by node, according to Node status'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/util/operationexecutor/operation_generator.go
 - says: 'is not attached for volume attachment {attachment}'
   weak: true
   means: 'nobody has marked the VolumeAttachment {attachment} as attached, which is the work of csi-attacher'
-  cure: 'A moment is normal. If it lasts, see whether the controller pod of the driver runs and has a container csi-attacher, and what that logs.'
-  run: ['kubectl get volumeattachment {attachment} -o yaml']
+  cure: A moment is normal. If it lasts, bring the controller pod of the driver to run, with a container csi-attacher.
   seen: 'MountVolume.WaitForAttach failed for volume "pvc-1" : volume 0001-0009-rook-ceph-1 is not attached for volume attachment csi-12ab'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_attacher.go
 - says: 'volume is not safe to detach, but maxWaitForUnmountDuration'
   weak: true
   means: 'the node did not unmount the volume within six minutes, mostly because it is down, and Kubernetes then took it away by force'
   cure: 'Make sure that the old node is really off, or reboot it before it takes pods again: two nodes that write to one RBD image destroy its file system.'
-  run: ['kubectl get nodes']
   seen: 'attacherDetacher.DetachVolume started for volume "pvc-1" on node "10.0.0.2" This volume is not safe to detach, but maxWaitForUnmountDuration 6m0s expired, force detaching'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/controller/volume/attachdetach/reconciler/reconciler.go
 - says: 'Configured to mount disk {device} as {one} but current format is {other},'
   lasts: true
   means: 'the file system on the image is not the one that its PersistentVolume names in spec.csi.fsType ({one} and {other} do not agree)'
   cure: 'Format nothing: the data is whole. Set the reclaim policy of the PersistentVolume to Retain and save it and its claim as YAML. Then delete both and make them again with the right spec.csi.fsType, without uid and resourceVersion in spec.claimRef.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,FSTYPE:.spec.csi.fsType,POLICY:.spec.persistentVolumeReclaimPolicy']
   seen: 'Configured to mount disk /dev/rbd0 as ext4 but current format is xfs, things might break'
   source: https://github.com/kubernetes/mount-utils/blob/release-1.36/mount_linux.go
 - says: 'but current format is unknown data, probably partitions'
@@ -4424,61 +3933,52 @@ messages:
   lasts: true
   means: 'spec.dataSource of the claim names a VolumeSnapshot without its apiGroup'
   cure: 'Make the claim again with apiGroup: {wanted} in spec.dataSource, beside kind and name.'
-  run: ['kubectl -n {object_ns} get pvc {object} -o yaml']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": the PVC source does not belong to the right APIGroup. Expected snapshot.storage.k8s.io, Got v1'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'error getting handle for DataSource Type PersistentVolumeClaim by Name {source}: error getting PVC'
   lasts: true
   means: 'the claim is to be a copy of claim {source}, which does not exist in its namespace'
   cure: 'A claim can copy only claims of its own namespace. Correct the name in spec.dataSource and make the claim again.'
-  run: ['kubectl -n {object_ns} get pvc']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error getting handle for DataSource Type PersistentVolumeClaim by Name data: error getting PVC data (namespace "shop") from api server: persistentvolumeclaim "data" not found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'the source volume {volume} for PVC {claim} is not bound'
   lasts: true
   means: 'the claim copies {claim}, whose volume {volume} belongs to no claim any more'
-  cure: 'Bring the source claim to Bound first; its own events say what is missing.'
-  run: ['kubectl get pv {volume} -o yaml']
+  cure: Bring the source claim to Bound first.
   seen: 'the source volume pvc-1 for PVC shop/data is not bound'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'error getting volume {volume} for PVC {claim}: persistentvolume'
   lasts: true
   means: 'the claim copies {claim}, whose volume {volume} is gone from Kubernetes'
   cure: 'Repair the source claim first: it shows Lost, but its image is often still in Ceph. Otherwise copy another claim or restore a snapshot.'
-  run: ['kubectl get pvc,pv -A']
   seen: 'error getting volume pvc-1 for PVC shop/data: persistentvolume "pvc-1" not found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'error getting volume source from {volume} for PVC {claim}'
   lasts: true
   means: 'the claim copies {claim}, whose volume {volume} is not served by a CSI driver'
   cure: 'Such a volume cannot be cloned. Create an empty claim and copy the files with a pod that mounts both.'
-  run: ['kubectl get pv {volume} -o yaml']
   seen: 'error getting volume source from local-1 for PVC shop/data'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'no topology key found for node {node_name}'
   means: 'topology is turned on for the driver, but no node plugin has reported a zone for node {node_name}'
   cure: 'See that a node plugin pod runs on {node_name}. Label the node with the keys in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS), and delete that pod, so that it reports them.'
-  run: ['kubectl get csinode {node_name} -o yaml']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error generating accessibility requirements: no topology key found for node worker-1'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/topology.go
 - says: 'failed to get selected CSINode {node_name}: csinode'
   means: 'the pod was given to node {node_name}, for which Kubernetes has no CSINode: the node was deleted, or its kubelet has not written one'
   cure: 'If the node is gone, the pod gets another one by itself. If it is there, restart its kubelet, which writes the CSINode; running pods go on.'
-  run: ['kubectl get nodes,csinodes']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": failed to get selected CSINode worker-1: csinode.storage.k8s.io "worker-1" not found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/topology.go
 - says: 'secrets specified in parameters but value of either namespace or name is empty'
   lasts: true
   means: 'the class has a parameter for a secret whose value is empty'
   cure: 'Delete the class and make it again with plain names of the secret and of its namespace in the parameters csi.storage.k8s.io/...-secret-name and -secret-namespace. Existing volumes are not touched.'
-  run: ['kubectl get storageclass,volumesnapshotclass -o yaml']
   seen: 'failed to get name and namespace template from params: Provisioner secrets specified in parameters but value of either namespace or name is empty'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'error resolving value {...}: invalid tokens: ['
   lasts: true
   means: 'a secret parameter of the class has a placeholder that cannot be filled, as an annotation that the claim lacks'
   cure: 'Delete the class and make it again with plain names of the secret and of its namespace in the parameters csi.storage.k8s.io/...-secret-name and -secret-namespace. Existing volumes are not touched.'
-  run: ['kubectl get storageclass,volumesnapshotclass -o yaml']
   seen: 'failed to provision volume with StorageClass "block": error resolving value "${pvc.annotations[''team'']}": invalid tokens: ["pvc.annotations[''team'']"]'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: '"{secret}" is not a valid secret name'
@@ -4486,84 +3986,72 @@ messages:
   lasts: true
   means: 'the class names a secret "{secret}", which is no possible name of one'
   cure: 'Delete the class and make it again with plain names of the secret and of its namespace in the parameters csi.storage.k8s.io/...-secret-name and -secret-namespace. Existing volumes are not touched.'
-  run: ['kubectl get storageclass,volumesnapshotclass -o yaml']
   seen: 'failed to provision volume with StorageClass "block": "Rook_CSI" is not a valid secret name'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'error getting snapshotcontent {content} for snapshot {snapshot}'
   lasts: true
   means: 'the claim is to be made from snapshot {snapshot}, whose VolumeSnapshotContent {content} is gone'
   cure: 'Restore another snapshot. If this one is still in Ceph and you know its snapshotHandle from a backup, make a VolumeSnapshotContent with it and deletionPolicy: Retain, and a new VolumeSnapshot that names it.'
-  run: ['kubectl get volumesnapshotcontent']
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name nightly: error getting snapshotcontent snapcontent-1 for snapshot nightly'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'snapshotcontent {content} for snapshot {snapshot} is bound to a different snapshot'
   lasts: true
   means: 'VolumeSnapshotContent {content} belongs to another VolumeSnapshot than {snapshot}'
   cure: 'Make a VolumeSnapshotContent of its own for this snapshot, with the same snapshotHandle, deletionPolicy: Retain, and spec.volumeSnapshotRef set to the name and namespace of this VolumeSnapshot.'
-  run: ['kubectl get volumesnapshotcontent {content} -o yaml']
   seen: 'snapshotcontent snapcontent-1 for snapshot nightly is bound to a different snapshot'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'snapshotcontent {content} for snapshot {snapshot} is handled by a different CSI driver than requested by StorageClass {class}'
   lasts: true
   means: 'snapshot {snapshot} was taken by another driver than the one of StorageClass {class}'
   cure: 'Create the claim with a StorageClass of the driver that made the snapshot; RBD snapshots cannot be restored to CephFS.'
-  run: ['kubectl get volumesnapshotcontent {content} -o yaml']
   seen: 'snapshotcontent snapcontent-1 for snapshot shop/nightly is handled by a different CSI driver than requested by StorageClass rook-cephfs'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'claim reference does not exists in volume: {volume}, proceeding to delete without secrets'
   lasts: true
   means: 'volume {volume} no longer says to which claim it belonged, and names no secret for its deletion, so the driver is asked to delete it without one'
   cure: 'If you still need the data, set its reclaim policy to Retain first. To let the deletion go on, give the volume the annotations volume.kubernetes.io/provisioner-deletion-secret-name and volume.kubernetes.io/provisioner-deletion-secret-namespace (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster).'
-  run: ['kubectl get pv {volume} -o yaml']
   seen: 'claim reference does not exists in volume: pvc-1, proceeding to delete without secrets.'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'failed to get storageclass: {class}, proceeding to delete without secrets'
   lasts: true
   means: 'StorageClass {class} was deleted before its volumes, and with it the name of the secret that deletes them'
   cure: 'If you still need the data, set the reclaim policy of the volumes to Retain first. To let the deletion go on, create StorageClass {class} again as it was.'
-  run: ['kubectl get pv']
   seen: 'failed to get storageclass: rook-ceph-block, proceeding to delete without secrets. storageclass.storage.k8s.io "rook-ceph-block" not found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'because provisioning previously failed with infeasible error'
   weak: true
   means: 'the driver refused the claim as impossible, and csi-provisioner now waits some minutes before each new try'
   cure: 'The event "Volume provisioning failed with infeasible error" of the claim gives the real reason. Mend that; the claim is then tried again by itself, and at once if you delete it and make it again.'
-  run: ['kubectl -n {object_ns} describe pvc {object}']
   seen: 'skipping volume provisioning for pvc 1d4bfc07, because provisioning previously failed with infeasible error'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/vendor/sigs.k8s.io/sig-storage-lib-external-provisioner/v13/controller/controller.go
 - says: 'on API server: cannot get claim from snapshot'
   lasts: true
   means: 'the VolumeSnapshot names a claim that does not exist in its namespace'
   cure: 'A snapshot can be taken only of a claim of the same namespace. Delete the VolumeSnapshot and make it again with the right name in spec.source.persistentVolumeClaimName.'
-  run: ['kubectl -n {object_ns} get pvc,volumesnapshot']
   seen: 'Failed to create snapshot content with error snapshot controller failed to update nightly on API server: cannot get claim from snapshot'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/snapshot_controller.go
 - says: 'cannot add finalizer on claim because it is being deleted'
   lasts: true
   means: 'the claim is being deleted, so no snapshot of it can begin'
   cure: 'If its data is still needed, set the reclaim policy of its PersistentVolume to Retain at once; the image then stays in Ceph. Otherwise delete the VolumeSnapshot.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,CLAIM:.spec.claimRef.name,POLICY:.spec.persistentVolumeReclaimPolicy']
   seen: 'Failed to create snapshot content with error snapshot controller failed to update data on API server: cannot add finalizer on claim because it is being deleted'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/snapshot_controller.go
 - says: 'cannot get credentials for snapshot content "{content}"'
   lasts: true
   means: 'the secret that the annotations of VolumeSnapshotContent {content} name cannot be read, mostly because it is gone'
   cure: 'Create that secret again, or correct the annotations snapshot.storage.kubernetes.io/deletion-secret-name and snapshot.storage.kubernetes.io/deletion-secret-namespace of the VolumeSnapshotContent (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster). It is then tried again by itself.'
-  run: ['kubectl get volumesnapshotcontent {content} -o yaml']
   seen: 'Failed to create snapshot: failed to get input parameters to create snapshot for content snapcontent-1: "cannot get credentials for snapshot content \"snapcontent-1\""'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/sidecar-controller/snapshot_controller.go
 - says: 'Failed to get snapshot credentials'
   lasts: true
   means: 'the secret that the annotations of the snapshot''s content name cannot be read, mostly because it is gone, so the snapshot is not deleted'
   cure: 'Create that secret again, or correct the annotations snapshot.storage.kubernetes.io/deletion-secret-name and snapshot.storage.kubernetes.io/deletion-secret-namespace of the VolumeSnapshotContent (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster). It is then tried again by itself.'
-  run: ['kubectl get volumesnapshotcontent -o yaml']
   seen: 'Failed to get snapshot credentials'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/sidecar-controller/snapshot_controller.go
 - says: 'err: secret name or namespace not specified'
   lasts: true
   means: 'an annotation of the snapshot''s content that should name its secret is empty'
   cure: 'Create that secret again, or correct the annotations snapshot.storage.kubernetes.io/deletion-secret-name and snapshot.storage.kubernetes.io/deletion-secret-namespace of the VolumeSnapshotContent (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster). It is then tried again by itself.'
-  run: ['kubectl get volumesnapshotcontent -o yaml']
   seen: 'cannot retrieve secrets for snapshot content "snapcontent-1", err: secret name or namespace not specified'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/sidecar-controller/snapshot_controller.go
 - says: 'exactly one of volumeHandle and snapshotHandle'
@@ -4588,96 +4076,82 @@ messages:
   lasts: true
   means: 'volumeSnapshotClassName is written down, but empty'
   cure: 'Write the name of a VolumeSnapshotClass there, or leave the line out: the default class then counts.'
-  run: ['kubectl get volumesnapshotclass']
   seen: 'The VolumeSnapshot "nightly" is invalid: spec.volumeSnapshotClassName: Invalid value: "string": volumeSnapshotClassName must not be the empty string when set'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/client/apis/volumesnapshot/v1/types.go
 - says: 'parameters are immutable once set'
   lasts: true
   means: 'the parameters of a VolumeGroupSnapshotClass cannot be changed'
   cure: 'Save the class, delete it, and create it with the new parameters, or run the upgrade again. Snapshots that exist stay.'
-  run: ['kubectl get volumegroupsnapshotclass -o yaml']
   seen: 'The VolumeGroupSnapshotClass "csi-cephfsplugin-groupsnapclass" is invalid: parameters: Invalid value: "object": parameters are immutable once set'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/client/apis/volumegroupsnapshot/v1/types.go
 - says: 'default snapshot class: {class} already exists for driver: {driver}'
   lasts: true
   means: 'VolumeSnapshotClass {class} is already the default one of driver {driver}'
   cure: 'Take the annotation snapshot.storage.kubernetes.io/is-default-class off {class} first, or leave it out of the new class.'
-  run: ['kubectl get volumesnapshotclass -o yaml']
   seen: 'admission webhook "validation-webhook.snapshot.storage.k8s.io" denied the request: default snapshot class: rbd-snap already exists for driver: rook-ceph.rbd.csi.ceph.com'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/v6.3.0/pkg/validation-webhook/snapshot.go
 - says: 'is pre-provisioned while expecting a dynamically provisioned one'
   lasts: true
   means: 'the VolumeSnapshot asks for a new snapshot, but a VolumeSnapshotContent made by hand, as by a restored backup, has the name that the new one would get'
   cure: 'Set deletionPolicy: Retain on that VolumeSnapshotContent, so that its snapshot stays in Ceph. To use it, make the VolumeSnapshot again with its name in spec.source.volumeSnapshotContentName; for a new snapshot make a VolumeSnapshot with another name.'
-  run: ['kubectl get volumesnapshotcontent']
   seen: 'VolumeSnapshotContent snapcontent-1 is pre-provisioned while expecting a dynamically provisioned one'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/snapshot_controller.go
 - says: 'VolumeGroupSnapshotContent is missing'
   lasts: true
   means: 'the VolumeGroupSnapshotContent of this group snapshot was deleted'
   cure: 'Do not delete the VolumeGroupSnapshot yet: its single snapshots go with it. Claims can still be restored from those. Take a new group snapshot first.'
-  run: ['kubectl -n {object_ns} get volumegroupsnapshot,volumesnapshot']
   seen: 'VolumeGroupSnapshotContent is missing'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/groupsnapshot_controller_helper.go
 - says: 'belonging to VolumeGroupSnapshot {group} is being used to restore a PVC'
   means: 'a claim is still being made from a snapshot of group {group}, so the deletion of the group waits'
-  cure: 'Wait until the new claim is Bound; the deletion then goes on by itself. If the claim hangs, look at its events, or delete it if nobody needs it.'
-  run: ['kubectl get pvc -A']
+  cure: Wait until the new claim is Bound; the deletion then goes on by itself. If the claim hangs, repair what keeps it Pending, or delete it if nobody needs it.
   seen: 'Snapshot shop/data-1 belonging to VolumeGroupSnapshot shop/nightly is being used to restore a PVC'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/groupsnapshot_controller_helper.go
 - says: 'cannot find default group snapshot class'
   lasts: true
   means: 'the VolumeGroupSnapshot names no VolumeGroupSnapshotClass, and no default was found'
   cure: 'Make it again with spec.volumeGroupSnapshotClassName, or give the class of this driver the annotation groupsnapshot.storage.kubernetes.io/is-default-class: "true".'
-  run: ['kubectl get volumegroupsnapshotclass']
   seen: 'checkAndUpdateGroupSnapshotClass failed to setDefaultClass cannot find default group snapshot class'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/groupsnapshot_controller_helper.go
 - says: 'failed to take group snapshot {snapshot} without a group snapshot class'
   lasts: true
   means: 'the VolumeGroupSnapshot names no VolumeGroupSnapshotClass, and no default was found'
   cure: 'Make it again with spec.volumeGroupSnapshotClassName, or give the class of this driver the annotation groupsnapshot.storage.kubernetes.io/is-default-class: "true".'
-  run: ['kubectl get volumegroupsnapshotclass']
   seen: 'failed to create group snapshot content with error failed to get input parameters to create group snapshot nightly: "failed to take group snapshot nightly without a group snapshot class"'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/groupsnapshot_controller_helper.go
 - says: 'cannot snapshot a non-CSI volume'
   lasts: true
   means: 'a claim that the VolumeGroupSnapshot selects has a volume that no CSI driver serves, such as a local disk'
   cure: 'Make the VolumeGroupSnapshot again with labels in spec.source.selector that only claims of one Ceph driver have.'
-  run: ['kubectl -n {object_ns} get pvc --show-labels']
   seen: 'Cannot snapshot a non-CSI volume: local-1'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/groupsnapshot_controller_helper.go
 - says: 'multiple PVs found for for volumeHandle:[{handle}]'
   lasts: true
   means: 'several PersistentVolumes stand for the same volume in Ceph ({handle})'
   cure: 'Keep the one whose claim is used. Set the reclaim policy of the others to Retain before you delete them: otherwise the volume in Ceph is deleted with them.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,CLAIM:.spec.claimRef.name,HANDLE:.spec.csi.volumeHandle']
   seen: 'findPersistentVolumeByCSIDriverHandle: multiple PVs found for for volumeHandle:[0001-0009-rook-ceph-1] and CSI driver:[rook-ceph.rbd.csi.ceph.com]'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/groupsnapshot_controller_helper.go
 - says: 'VolumeGroupSnapshot CRDs were not found; disabling the VolumeGroupSnapshot feature'
   weak: true
   means: 'the CRDs for group snapshots are missing or too old, so csi-snapshotter takes none'
   cure: 'Nothing to do if you use no VolumeGroupSnapshots. Otherwise install the CRDs and the snapshot-controller of the release of csi-snapshotter that runs, and restart the controller pods of the drivers.'
-  run: ['kubectl get crd volumegroupsnapshots.groupsnapshot.storage.k8s.io -o jsonpath=''{.spec.versions[*].name}''']
   seen: 'VolumeGroupSnapshot CRDs were not found; disabling the VolumeGroupSnapshot feature for this run. Install the VolumeGroupSnapshot CRDs to use this feature: context deadline exceeded'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/cmd/csi-snapshotter/main.go
 - says: 'because expansion previously failed with infeasible error'
   weak: true
   means: 'the driver refused the new size as impossible, and csi-resizer now waits some minutes before each new try'
   cure: 'An earlier event VolumeResizeFailed of the claim gives the real reason. Mend that, or with Kubernetes 1.32 and later ask for less again: any size above the present one is allowed.'
-  run: ['kubectl -n {object_ns} describe pvc {object}']
   seen: 'skipping volume expansion for pvc shop/data, because expansion previously failed with infeasible error'
   source: https://github.com/kubernetes-csi/external-resizer/blob/release-2.2/pkg/controller/expand_and_recover.go
 - says: 'cannot delete: ClientProfileReplication CRs still reference this profile'
   means: 'a ClientProfileReplication still names the ClientProfile'
   cure: 'Delete the ClientProfileReplication objects first; the ClientProfile then goes by itself.'
-  run: ['kubectl -n {operator_ns} get clientprofilereplications.csi.ceph.io']
   seen: 'failed to reconcile ClientProfileReplication: cannot delete: ClientProfileReplication CRs still reference this profile: [dr]'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/clientprofile_controller.go
 - says: 'Failed to parse owner ref annotation on CSI Driver'
   lasts: true
   means: 'the annotation by which the operator knows its CSIDriver was changed by hand'
   cure: 'Delete that CSIDriver; the operator writes it again. Volumes that are mounted stay so; only new mounts wait until it is back.'
-  run: ['kubectl get csidriver -o yaml']
   seen: 'Failed to parse owner ref annotation on CSI Driver'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/driver_controller.go
 - says: 'csi.ceph.io {...}''.name'' cannot be empty'
@@ -4690,7 +4164,6 @@ messages:
   lasts: true
   means: 'the operator of the CSI drivers was not told its own namespace'
   cure: 'Set the variable OPERATOR_NAMESPACE of its Deployment to the namespace where it runs, or apply csi-operator.yaml of your Rook release again.'
-  run: ['kubectl -n {operator_ns} get deploy ceph-csi-controller-manager -o yaml']
   seen: 'manager requires namespace to be registered for controllers to reconcile {"error": "OPERATOR_NAMESPACE must be set"}'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/utils/core.go
 - says: 'file exists in socketPath {path} but it''s not a socket'
@@ -4703,62 +4176,53 @@ messages:
   lasts: true
   means: 'more than the size of a bound claim was changed, and Kubernetes allows nothing else'
   cure: 'Put the former values back into the manifest, the chart values or the GitOps source. For another StorageClass, access mode or volume mode make a new claim and copy the data. Do not delete the old claim before that: its data goes with it, unless the reclaim policy is Retain.'
-  run: ['kubectl -n {object_ns} get pvc -o yaml']
   seen: 'PersistentVolumeClaim "data" is invalid: spec: Forbidden: spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/apis/core/validation/validation.go
 - says: 'spec.persistentvolumesource{...}immutable after creation'
   lasts: true
   means: 'details of the driver were changed in a PersistentVolume, and Kubernetes fixes them when it is made'
   cure: 'Put the former values back, or make it anew: end the pods that use it, set its reclaim policy to Retain, and save it and its claim as YAML. Then delete both and create them with the new values, without uid and resourceVersion in spec.claimRef.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,CLAIM:.spec.claimRef.name,POLICY:.spec.persistentVolumeReclaimPolicy']
   seen: 'The PersistentVolume "pvc-1" is invalid: spec.persistentvolumesource: Forbidden: spec.persistentvolumesource is immutable after creation'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/apis/core/validation/validation.go
 - says: 'Cannot bind to requested volume "{volume}": the volume is marked for deletion'
   lasts: true
   means: 'PersistentVolume {volume}, which the claim names, is being deleted'
   cure: 'If its data is needed, set its reclaim policy to Retain at once and save it as YAML. When it is gone, create it again from that, without uid and resourceVersion; the claim then binds to it.'
-  run: ['kubectl get pv {volume} -o yaml']
   seen: 'Cannot bind to requested volume "pvc-1": the volume is marked for deletion "pvc-1"'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/controller/volume/persistentvolume/pv_controller.go
 - says: 'waiting for pod {pod} to be scheduled'
   weak: true
   means: 'the claim gets its volume only when pod {pod} has a node, and no node takes that pod'
-  cure: 'The events of pod {pod} tell why no node takes it. Mend that; the volume is then made by itself.'
-  run: ['kubectl -n {object_ns} describe pod {pod}']
+  cure: 'Repair what keeps every node from taking pod {pod}; the volume is then made by itself.'
   seen: 'waiting for pod web-0 to be scheduled'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/controller/volume/persistentvolume/pv_controller.go
 - says: '{driver} CSI driver is not installed on the node'
   means: 'the node plugin of {driver} has not registered on these nodes, so the scheduler gives them no pod with its volumes'
   cure: 'See whether a node plugin pod runs on each node that shall take the pod. If none is there, its tolerations or node affinity keep it away: set them under nodePlugin of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS and CSI_PLUGIN_NODE_AFFINITY).'
-  run: ['kubectl get csinode', 'kubectl -n {operator_ns} get pods -o wide']
   seen: '0/3 nodes are available: 3 rook-ceph.rbd.csi.ceph.com CSI driver is not installed on the node.'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/nodevolumelimits/csi.go
 - says: 'Internal error occurred: {count} default StorageClasses were found'
   lasts: true
   means: '{count} StorageClasses are marked as default, and this release of Kubernetes allows only one'
   cure: 'Take the annotation storageclass.kubernetes.io/is-default-class off all but one. Claims that name their class work meanwhile.'
-  run: ['kubectl get storageclass']
   seen: 'persistentvolumeclaims "data" is forbidden: Internal error occurred: 2 default StorageClasses were found'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.24/plugin/pkg/admission/storage/storageclass/setdefault/admission.go
 - says: 'Lost connection to CSI driver, exiting'
   weak: true
   means: 'the driver container in the same pod ended or stopped answering'
-  cure: 'Look at the previous log and the exit code of the container csi-rbdplugin or csi-cephfsplugin: OOMKilled means that its memory limit must be raised. The side container restarts by itself.'
-  run: ['kubectl -n {operator_ns} get pods']
+  cure: 'Repair what ends the container csi-rbdplugin or csi-cephfsplugin: after OOMKilled raise its memory limit. The side container restarts by itself.'
   seen: 'Lost connection to CSI driver, exiting'
   source: https://github.com/kubernetes-csi/csi-lib-utils/blob/master/connection/connection.go
 - says: 'VolumeSnapshotContent is not bound to the VolumeSnapshot correctly'
   lasts: true
   means: 'the VolumeSnapshotContent of this snapshot names another VolumeSnapshot, mostly after the snapshot was deleted and made again or restored from a backup'
   cure: 'Write name and namespace of the VolumeSnapshot into spec.volumeSnapshotRef of a new VolumeSnapshotContent with the same snapshotHandle, without uid, and let the snapshot use that one. Set deletionPolicy: Retain before you delete the old one.'
-  run: ['kubectl get volumesnapshotcontent -o yaml']
   seen: 'VolumeSnapshotContent is not bound to the VolumeSnapshot correctly'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/snapshot_controller.go
 - says: 'failed to provision volume with StorageClass "{class}": {...}failed to create rbd image: rbd: ret=-2, No such file'
   lasts: true
   means: 'Ceph lacks something that a new image needs: the pool in dataPool of StorageClass {class}, or the RADOS namespace that the CSI configuration names'
   cure: 'Compare dataPool of the StorageClass with "ceph osd lspools", and radosNamespace in the CSI configuration with "rbd namespace ls" of the pool. Create what is missing (CephBlockPool, CephBlockPoolRadosNamespace); waiting claims are then tried again by themselves.'
-  run: ['kubectl get storageclass {class} -o yaml', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd lspools']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-2, No such file or directory'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/image/CreateRequest.cc
 - says: 'failed to provision volume with StorageClass "{class}": {...}failed to create rbd image: rbd: ret=-2, No such file'
@@ -4766,7 +4230,6 @@ messages:
   lasts: true
   means: 'pool {value}, which StorageClass {class} names as dataPool, does not exist in Ceph'
   cure: 'Create {value} as a CephBlockPool, or recreate StorageClass {class} with a dataPool that exists. Deleting a StorageClass touches no volume, and waiting claims are tried again by themselves.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd lspools']
   seen: 'failed to provision volume with StorageClass "rook-ceph-ec": rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-2, No such file or directory'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/image/CreateRequest.cc
 - says: 'failed to provision volume with StorageClass "{class}": {...}failed to create rbd image: rbd: ret=-2, No such file'
@@ -4774,118 +4237,103 @@ messages:
   lasts: true
   means: 'the RADOS namespace that the CSI configuration names for this cluster does not exist in pool {value}'
   cure: 'Create it with a CephBlockPoolRadosNamespace, or "rbd namespace create" in an external cluster. Waiting claims are then tried again by themselves. If no namespace is meant, set clusterID of the StorageClass to the cluster itself.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd namespace ls {value}', 'kubectl -n {ns} get cephblockpoolradosnamespace']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd namespace ls {value}']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-2, No such file or directory'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/image/CreateRequest.cc
 - says: 'rbd: ret=-30, Read-only file system'
   lasts: true
   means: 'the image is the secondary copy of a mirrored volume, and Ceph lets nobody change it there'
   cure: 'Do it on the cluster where the volume is primary. If this cluster is to take over, set replicationState: primary in its VolumeReplication, but only after the other side is demoted or surely down, or both sides get different data.'
-  run: ['kubectl get volumereplication -A']
   seen: 'rpc error: code = Internal desc = rbd: ret=-30, Read-only file system'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
 - says: 'desc = rbd image {image} has {count} snapshots'
   means: 'image {image}, which is to be copied, has {count} snapshots, and above a limit (450 unless it was changed) ceph-csi makes no more copies, since the kernel maps no image with many more'
   cure: 'Wait a while first: ceph-csi has told Ceph to make older copies independent, which frees their snapshots, and it tries again by itself. If the number does not fall, delete VolumeSnapshots that nobody needs any more, and look for tasks that fail.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all {image}', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list', 'kubectl get volumesnapshot -A']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all {image}', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list']
   seen: 'rpc error: code = ResourceExhausted desc = rbd image replicapool/csi-vol-1 has 451 snapshots'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'desc = {volume} image does not exist'
   lasts: true
   means: 'the volume to copy is not in Ceph any more: its image was deleted, renamed or moved to the trash outside of Kubernetes'
   cure: 'Do not delete the source claim. Look for its image (spec.csi.volumeAttributes.imageName of its PersistentVolume) with "rbd ls" and "rbd trash ls"; "rbd trash restore" brings it back while it lies in the trash. If it is gone, fill the new claim from a VolumeSnapshot or a backup.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,POOL:.spec.csi.volumeAttributes.pool,IMAGE:.spec.csi.volumeAttributes.imageName']
   seen: 'rpc error: code = NotFound desc = 0001-0009-rook-ceph-0000000000000002-1 image does not exist'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'desc = volume ID {volume} not found'
   lasts: true
   means: 'the image of this volume is not in its pool any more: it was deleted, renamed or moved to the trash outside of Kubernetes'
   cure: 'Do not delete the claim. Look for the image (spec.csi.volumeAttributes.imageName of the PersistentVolume) with "rbd ls" and "rbd trash ls"; "rbd trash restore" brings it back while it lies in the trash.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,POOL:.spec.csi.volumeAttributes.pool,IMAGE:.spec.csi.volumeAttributes.imageName']
   seen: 'rpc error: code = NotFound desc = volume ID 0001-0009-rook-ceph-0000000000000002-1 not found'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'has not snapshot feature(layering)'
   lasts: true
   means: 'the image of this volume was made without the feature layering, which snapshots and copies need and which cannot be added later'
   cure: 'Create a claim from a StorageClass whose imageFeatures has layering, copy the data there from a pod that mounts both, and use that one.'
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,FEATURES:.parameters.imageFeatures']
   seen: 'rpc error: code = InvalidArgument desc = volume(0001-0009-rook-ceph-0000000000000002-1) has not snapshot feature(layering)'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'code = InvalidArgument desc = strconv.ParseBool: parsing "{word}": invalid syntax'
   lasts: true
   means: 'parameter encrypted of the StorageClass is {word}, and ceph-csi takes only true and false'
   cure: 'Recreate the StorageClass with encrypted: "true" or "false". Deleting a StorageClass touches no volume, and waiting claims are tried again by themselves.'
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,ENCRYPTED:.parameters.encrypted']
   seen: 'rpc error: code = InvalidArgument desc = strconv.ParseBool: parsing "yes": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/encryption.go
 - says: 'invalid value set in ''encrypted'': {word} (should be'
   lasts: true
   means: 'parameter encrypted of the StorageClass is {word}, and ceph-csi takes only true and false'
   cure: 'Recreate the StorageClass with encrypted: "true" or "false". Deleting a StorageClass touches no volume, and waiting claims are tried again by themselves.'
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,ENCRYPTED:.parameters.encrypted']
   seen: 'failed to init KMS: invalid value set in ''encrypted'': yes (should be "true" or "false"): strconv.ParseBool: parsing "yes": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/crypto.go
 - says: 'failed to parse backingSnapshot: strconv.ParseBool: parsing "{word}"'
   lasts: true
   means: 'backingSnapshot of the StorageClass is {word}, and ceph-csi takes only true and false'
   cure: 'Recreate the StorageClass with backingSnapshot: "true" or "false", or without it: claims that only read a snapshot then become views of it by themselves.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = failed to parse backingSnapshot: strconv.ParseBool: parsing "yes": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/cephfs/store/volumeoptions.go
 - says: 'parameter ''{field}'' cannot be empty'
   lasts: true
   means: 'parameter {field} stands in the StorageClass, or in the volume if it was made by hand, but is empty'
   cure: 'Recreate the StorageClass with a value for {field}, or without the line. In a PersistentVolume that was made by hand, it stands in spec.csi.volumeAttributes, and the volume must be made anew with reclaim policy Retain.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = parameter ''pool'' cannot be empty'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/cephfs/store/volumeoptions.go
 - says: 'empty cluster ID to provision volume from'
   lasts: true
   means: 'the StorageClass has no parameter clusterID, or an empty one'
   cure: 'Recreate the StorageClass with clusterID set to the namespace of the CephCluster. Deleting a StorageClass touches no volume, and waiting claims are tried again by themselves.'
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,CLUSTERID:.parameters.clusterID']
   seen: 'rpc error: code = InvalidArgument desc = empty cluster ID to provision volume from'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'empty volume name prefix to provision volume from'
   lasts: true
   means: 'volumeNamePrefix stands in the StorageClass, but is empty'
   cure: 'Recreate the StorageClass without volumeNamePrefix; images are then named csi-vol- and a number. Waiting claims are tried again by themselves.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = empty volume name prefix to provision volume from'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'empty namespace name to provision volume from'
   lasts: true
   means: 'radosNamespace stands in the StorageClass, but is empty'
   cure: 'Recreate the StorageClass without radosNamespace. A RADOS namespace is chosen by clusterID: take it from status.info.clusterID of the CephBlockPoolRadosNamespace.'
-  run: ['kubectl get storageclass -o yaml', 'kubectl -n {ns} get cephblockpoolradosnamespace -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = empty namespace name to provision volume from'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'empty snapshot name prefix to provision snapshot from'
   lasts: true
   means: 'snapshotNamePrefix stands in the VolumeSnapshotClass, but is empty'
   cure: 'Recreate the VolumeSnapshotClass without snapshotNamePrefix, and make the snapshot again. Snapshots that exist are not touched.'
-  run: ['kubectl get volumesnapshotclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = empty snapshot name prefix to provision snapshot from'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'empty pool name in which rbd image will be created'
   lasts: true
   means: 'pool stands in the VolumeSnapshotClass, but is empty'
   cure: 'Recreate the VolumeSnapshotClass without pool, and make the snapshot again; it then lies in the pool of its volume. Snapshots that exist are not touched.'
-  run: ['kubectl get volumesnapshotclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = empty pool name in which rbd image will be created'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'desc = failed to parse {field} {word}: strconv.ParseUint'
   lasts: true
   means: '{field} of the StorageClass is {word}, and must be a plain number without a unit'
   cure: 'Recreate the StorageClass with {field} as a number, sizes in bytes: for example "4194304" instead of 4M. Waiting claims are tried again by themselves.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = failed to parse objectSize 4M: strconv.ParseUint: parsing "4M": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'missing required parameter imageFeatures'
   lasts: true
   means: 'this old release of ceph-csi wants imageFeatures to be named, and the StorageClass, or the volume if it was made by hand, does not name them'
   cure: 'Recreate the StorageClass with imageFeatures: layering. In a PersistentVolume that was made by hand, add it to spec.csi.volumeAttributes. Rook 1.9 and later (ceph-csi 3.6) no longer need it.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = missing required parameter imageFeatures'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.5/internal/rbd/controllerserver.go
 - says: 'size mismatches, requested volume size {size} and source {kind} size {wanted}'
@@ -4904,7 +4352,6 @@ messages:
   lasts: true
   means: 'a claim that only reads a CephFS snapshot becomes a view of it, and ceph-csi before 3.10 refuses that if the StorageClass has the parameter pool'
   cure: 'Upgrade Rook to 1.13 or later. Until then, make a second StorageClass without pool for such claims, or one with backingSnapshot: "false", which makes full copies.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = cannot set pool for snapshot-backed volume'
   source: https://github.com/ceph/ceph-csi/issues/3820
 - says: 'cloning snapshot-backed volumes is currently not supported'
@@ -4917,49 +4364,42 @@ messages:
   lasts: true
   means: 'the volume or snapshot lies in pool {pool}, which topologyConstrainedPools of the StorageClass does not name'
   cure: 'Recreate the StorageClass with an entry for {pool} in topologyConstrainedPools, or restore with a StorageClass that has one. Waiting claims are tried again by themselves.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = Internal desc = none of the configured topology pools (&[{PoolName:zone-a}]) matched passed in pool name (zone-b)'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/topology.go
 - says: 'failed to parse JSON encoded topology constrained pools parameter'
   lasts: true
   means: 'topologyConstrainedPools of the StorageClass is no valid JSON list, mostly for a missing comma, quote or bracket'
   cure: 'Correct the list and recreate the StorageClass with it. Deleting a StorageClass touches no volume, and waiting claims are tried again by themselves.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'failed to parse JSON encoded topology constrained pools parameter ([ {"poolName":"zone-a" ]): invalid character'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/topology.go
 - says: 'duplicate label "{label}" found in domain labels'
   lasts: true
   means: 'the driver is told twice to take its topology from the node label {label}, and so does not start'
   cure: 'Name {label} only once in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS). The pods then start by themselves.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io -o yaml']
   seen: 'duplicate label "topology.kubernetes.io/zone" found in domain labels'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/topology.go
 - says: 'failed to parse KMS configuration:'
   lasts: true
   means: 'the list of key stores for encrypted volumes is no valid JSON, mostly for a comma or quote too much or too few'
   cure: 'Correct config.json in the ConfigMap rook-ceph-csi-kms-config (without Rook: ceph-csi-encryption-kms-config). The pods read it anew after a minute, and waiting volumes are tried again by themselves.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'invalid encryption kms configuration: failed to parse KMS configuration: invalid character ''}'' looking for beginning of object key string'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms.go
 - says: 'failed to get KMS provider, missing'
   lasts: true
   means: 'the key store that encryptionKMSID names has no line encryptionKMSType, so ceph-csi does not know of what kind it is'
   cure: 'Add encryptionKMSType to its entry in the ConfigMap rook-ceph-csi-kms-config, for example vault, vaulttokens or metadata. For volumes that exist it must be the kind that they were made with.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'failed to get KMS provider, missingconfiguration option "encryptionKMSType" or "KMS_PROVIDER"'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms.go
 - says: 'failed to convert KMS configuration section: {id}'
   lasts: true
   means: 'the entry {id} in the list of key stores is plain text, and must be an object with settings'
   cure: 'Write the entry {id} in the ConfigMap rook-ceph-csi-kms-config as a JSON object with encryptionKMSType and the settings of that kind.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'invalid encryption kms configuration: failed to convert KMS configuration section: vault-test'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms.go
 - says: 'could not convert contents of "{id}" to'
   lasts: true
   means: 'the key {id} of the ConfigMap with the key stores does not hold valid JSON'
   cure: 'Put all key stores into one key config.json of the ConfigMap rook-ceph-csi-kms-config, as the documentation of Rook has it, or correct the JSON under {id}.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'could not convert contents of "vault-test" to s config section'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms.go
 - says: 'configuration option not set: {option}'
@@ -4967,77 +4407,66 @@ messages:
   lasts: true
   means: 'the key store for encrypted volumes lacks the setting {option}'
   cure: 'Add {option} to its entry in the ConfigMap rook-ceph-csi-kms-config; a login, such as an access key or a certificate, belongs into the secret that the entry names. Waiting volumes are tried again by themselves.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'invalid encryption kms configuration: configuration option not set: vaultAddress'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault.go
 - says: 'configuration option not set: CLIENT_CERT'
   lasts: true
   means: 'the secret with the login for the key store has no CLIENT_CERT, or for KMIP no CLIENT_KEY, which ceph-csi reports by the same name'
   cure: 'Add what is missing to the secret ceph-csi-kmip-credentials or ceph-csi-azure-credentials in the namespace of the CSI pods, or to the one that the entry in rook-ceph-csi-kms-config names. Waiting volumes are tried again by themselves.'
-  run: ['kubectl -n {operator_ns} get secrets']
   seen: 'invalid encryption kms configuration: configuration option not set: CLIENT_CERT'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kmip.go
 - says: 'configuration option not valid: expected string for "{option}"'
   lasts: true
   means: '{option} of the key store for encrypted volumes stands without quotes, and ceph-csi takes only text there'
   cure: 'Put the value of {option} in the ConfigMap rook-ceph-csi-kms-config into quotes, "true" instead of true. Waiting volumes are tried again by themselves.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'configuration option not valid: expected string for "vaultCAVerify", but got bool'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault.go
 - says: 'configuration option not valid: expected float64 for "{option}"'
   lasts: true
   means: '{option} of the key store for encrypted volumes stands in quotes, and must be a number'
   cure: 'Take the quotes away from {option} in the ConfigMap rook-ceph-csi-kms-config. Waiting volumes are tried again by themselves.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'configuration option not valid: expected float64 for "READ_TIMEOUT", but got string'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms_util.go
 - says: 'failed to parse ''vaultCAVerify'''
   lasts: true
   means: 'vaultCAVerify of the key store for encrypted volumes is neither "true" nor "false"'
   cure: 'Set vaultCAVerify to "true" or "false" in the ConfigMap rook-ceph-csi-kms-config, or in the ConfigMap ceph-csi-kms-config of the namespace that has its own. With "false" the certificate of Vault is not checked.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'failed to parse ''vaultCAVerify'': strconv.ParseBool: parsing "yes": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault.go
 - says: 'missing "encryptionPassphrase" in storageclass secret'
   lasts: true
   means: 'the keys of these volumes are locked with a passphrase from the CSI secret, and that secret has none'
   cure: 'Name a secret of your own under secretName in the entry of rook-ceph-csi-kms-config, with encryptionPassphrase in it, or add encryptionPassphrase to the secret that the StorageClass names. For volumes that exist it must be the very passphrase that they were made with.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'invalid encryption kms configuration: missing "encryptionPassphrase" in storageclass secret'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/secretskms.go
 - says: 'encryption kms configuration: {...}failed to get Secret {where}/{secret}: secrets'
   lasts: true
   means: 'the key store of encrypted volumes takes its passphrase or login from secret {secret} in namespace {where}, which does not exist'
   cure: 'Create secret {secret} in namespace {where}; waiting volumes are then tried again by themselves. If volumes were made with it before, bring the old one back from a backup: a new passphrase opens none of them.'
-  run: ['kubectl -n {where} get secrets', 'kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'invalid encryption kms configuration: failed to get Secret default/storage-encryption-secret: secrets "storage-encryption-secret" not found'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/secretskms.go
 - says: 'failed to get CA certificate from secret {secret}: secrets'
   lasts: true
   means: 'vaultCAFromSecret names secret {secret} with the certificate authority of Vault, which exists neither in the namespace of the claim nor in that of the CSI pods'
   cure: 'Create secret {secret} in the namespace of the CSI pods, with the certificate in PEM form under the key cert. Waiting volumes are tried again by themselves.'
-  run: ['kubectl -n {operator_ns} get secrets']
   seen: 'failed to initialize Vault certificates: failed to get CA certificate from secret vault-ca: secrets "vault-ca" not found'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault_tokens.go
 - says: 'failed to get CA certificate from secret {secret}: failed to parse certificates'
   lasts: true
   means: 'secret {secret} with the certificate authority of Vault has no key cert'
   cure: 'Put the certificate in PEM form under the key cert of secret {secret}, in the namespace of the claim if it has one of that name, else in that of the CSI pods.'
-  run: ['kubectl get secrets -A --field-selector metadata.name={secret}']
   seen: 'failed to initialize Vault certificates: failed to get CA certificate from secret vault-ca: failed to parse certificates'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault_tokens.go
 - says: 'failed to get client certificate from secret {secret}: failed to parse certificates'
   lasts: true
   means: 'the secret that vaultClientCertFromSecret names for the login at Vault has no key cert'
   cure: 'Put the client certificate in PEM form under the key cert of the secret that vaultClientCertFromSecret names, and its private key under the key "key" of the one that vaultClientCertKeyFromSecret names. The message itself may name the wrong secret: {secret}.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'failed to initialize Vault certificates: failed to get client certificate from secret vault-ca: failed to parse certificates'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault_tokens.go
 - says: 'failed to get client certificate key from secret {secret}: failed to parse certificates'
   lasts: true
   means: 'the secret that vaultClientCertKeyFromSecret names for the login at Vault has no key named "key"'
   cure: 'Put the private key of the client certificate in PEM form under the key "key" of the secret that vaultClientCertKeyFromSecret names. The message itself may name the wrong secret: {secret}.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'failed to initialize Vault certificates: failed to get client certificate key from secret vault-ca: failed to parse certificates'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault_tokens.go
 - says: 'failed to get ServiceAccount {where}/{account}: serviceaccounts'
@@ -5051,7 +4480,6 @@ messages:
   lasts: true
   means: 'the volume is to be encrypted file by file, and this key store (Amazon, IBM Key Protect or KMIP) only serves volumes that are encrypted as a whole'
   cure: 'For RBD, recreate the StorageClass with encryptionType: block. For CephFS, choose another encryptionKMSID: Vault or a passphrase from a secret (metadata) can do it.'
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,TYPE:.parameters.encryptionType,KMS:.parameters.encryptionKMSID', 'kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml']
   seen: 'invalid encryption kms configuration: KMS does not support access to user provided secret'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms.go
 - says: 'failed to decrypt DEK: {...}KMSInvalidStateException'
@@ -5064,20 +4492,17 @@ messages:
   lasts: true
   means: 'Amazon does not let the CSI pods take the role awsRoleARN, since its trust policy does not name their ServiceAccount or this cluster as identity provider'
   cure: 'Add the identity provider of this cluster and the ServiceAccounts of the CSI pods to the trust policy of the role in Amazon IAM. Waiting volumes are tried again by themselves.'
-  run: ['kubectl -n {operator_ns} get serviceaccounts']
   seen: 'failed to assume role with web identity token: AccessDenied: Not authorized to perform sts:AssumeRoleWithWebIdentity'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/aws_sts_metadata.go
 - says: 'key rotation unsupported for non block encrypted device'
   lasts: true
   means: 'a job is to change the key of a volume that is encrypted file by file or not at all, and only volumes with encryptionType block can do that'
   cure: 'Remove the annotation keyrotation.csiaddons.openshift.io/schedule from such claims, their namespace or StorageClass, so that no more jobs fail. The volume is well.'
-  run: ['kubectl get encryptionkeyrotationcronjobs.csiaddons.openshift.io -A']
   seen: 'rpc error: code = Internal desc = key rotation unsupported for non block encrypted device'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/encryption.go
 - says: 'failed to get the device path for "{image}": %!w(<nil>)'
   means: 'the key of an encrypted volume can only be changed on a node where it is mapped, and image {image} is not mapped there now'
   cure: 'Nothing is broken: the next job changes the key when a pod uses the volume. If one does, look whether it runs on the node of the message, and delete it once so that the volume is mapped anew.'
-  run: ['kubectl get encryptionkeyrotationjobs.csiaddons.openshift.io -A']
   seen: 'rpc error: code = Internal desc = failed to get the device path for "replicapool/csi-vol-1": %!w(<nil>)'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/encryption.go
 - says: 'failed to stash JSON image metadata for image ({image}) at path ({path}): {...}no space left on device'
@@ -5115,14 +4540,13 @@ messages:
   lasts: true
   means: 'the ceph.conf that the CSI pods are given has an error in it, so they reach no Ceph cluster'
   cure: 'Correct the ConfigMap csi-ceph-conf-override (without Rook: ceph-config), or delete it to have the default again. Then restart the Rook operator, which gives the CSI pods the new file.'
-  run: ['kubectl -n {operator_ns} get configmap csi-ceph-conf-override -o yaml', 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator']
+  run: ['kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator']
   seen: 'failed to read config file "/etc/ceph/ceph.conf": rados: ret=-22, Invalid argument'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/conn_pool.go
 - says: 'error creating a temporary keyfile{...}/tmp/csi/keys/{file}: no such file'
   lasts: true
   means: 'the CSI pods lack the folder /tmp/csi/keys, since their manifests are older than the ceph-csi image'
   cure: 'Take the image that belongs to this release: with Rook, remove ROOK_CSI_CEPH_IMAGE or upgrade Rook. Without Rook, apply the manifests of the release of the image, which have an emptyDir at /tmp/csi/keys.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = error creating a temporary keyfile (open /tmp/csi/keys/keyfile-853935555: no such file or directory)'
   source: https://github.com/rook/rook/issues/3531
 - says: 'rbdhardmaxclonedepth flag value should be between 1 and 14'
@@ -5153,7 +4577,6 @@ messages:
   lasts: true
   means: 'pool {pool} does not mirror single images, or the volume is a copy whose source is not mirrored'
   cure: 'Set spec.mirroring.enabled: true and mode: image in CephBlockPool {pool}; a RADOS namespace needs the same in its CephBlockPoolRadosNamespace. If they are set, add flattenMode: force to the VolumeReplicationClass (Rook 1.15 and later), which first makes the copy independent of its source.'
-  run: ['kubectl -n {ns} get cephblockpool -o yaml']
   seen: 'rpc error: code = Internal desc = failed to enable mirroring on "replicapool/csi-vol-1" with error: rbd: ret=-22, Invalid argument'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
 - says: 'failed to enable mirroring on "{pool}/{image}" with error: rbd: ret=-22'
@@ -5161,7 +4584,6 @@ messages:
   lasts: true
   means: 'mirroring is not switched on for pool {pool}, which holds this volume'
   cure: 'Set spec.mirroring.enabled: true and mode: image in CephBlockPool {pool}. The VolumeReplication is then tried again by itself.'
-  run: ['kubectl -n {ns} get cephblockpool -o yaml']
   seen: 'rpc error: code = Internal desc = failed to enable mirroring on "replicapool/csi-vol-1" with error: rbd: ret=-22, Invalid argument'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
 - says: 'failed to enable mirroring on "{pool}/{image}" with error: rbd: ret=-22'
@@ -5169,42 +4591,37 @@ messages:
   lasts: true
   means: 'pool {pool} mirrors all its images with journaling by itself (mode pool), and then no single ones can be switched on'
   cure: 'Set spec.mirroring.mode of CephBlockPool {pool} to image on both clusters, which VolumeReplications need. Every volume that is to be mirrored then needs its own VolumeReplication.'
-  run: ['kubectl -n {ns} get cephblockpool -o yaml']
   seen: 'rpc error: code = Internal desc = failed to enable mirroring on "replicapool/csi-vol-1" with error: rbd: ret=-22, Invalid argument'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
 - says: 'failed to disable mirroring on "{image}" with error: rbd: ret=-16'
   lasts: true
   means: 'volumes that were copied from this one are still mirrored, and they need it as long as they are'
   cure: 'Delete the VolumeReplications of the copies first; this one then goes by itself.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd children {image}', 'kubectl get volumereplication -A']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd children {image}']
   seen: 'rpc error: code = Internal desc = failed to disable image mirroring: failed to disable mirroring on "replicapool/csi-vol-1" with error: rbd: ret=-16, Device or resource busy'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
 - says: 'flattenMode"="{word}" is not supported'
   lasts: true
   means: 'flattenMode of the VolumeReplicationClass is {word}, and ceph-csi takes only never and force'
   cure: 'Recreate the VolumeReplicationClass with flattenMode: force, or without it. VolumeReplications that wait are tried again by themselves.'
-  run: ['kubectl get volumereplicationclasses.replication.storage.openshift.io -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = "flattenMode"="yes" is not supported'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/csi-addons/rbd/replication.go
 - says: 'mirroringMode {word} not supported'
   lasts: true
   means: 'mirroringMode of the VolumeReplicationClass is {word}, and ceph-csi takes only snapshot and journal'
   cure: 'Recreate the VolumeReplicationClass with mirroringMode: snapshot. VolumeReplications that wait are tried again by themselves.'
-  run: ['kubectl get volumereplicationclasses.replication.storage.openshift.io -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = mirroringMode image not supported'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/csi-addons/rbd/replication.go
 - says: 'scheduling interval cannot be empty'
   lasts: true
   means: 'schedulingInterval stands in the VolumeReplicationClass, but is empty'
   cure: 'Recreate the VolumeReplicationClass with a schedulingInterval such as 5m, 1h or 1d, or without it.'
-  run: ['kubectl get volumereplicationclasses.replication.storage.openshift.io -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = scheduling interval cannot be empty'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/csi-addons/rbd/replication.go
 - says: 'mirroring is not enabled on {volume}, image is in disabled Mode'
   lasts: true
   means: 'this volume is not mirrored yet, and so can be neither promoted nor demoted'
   cure: 'Set replicationState: primary in the VolumeReplication on the cluster that holds the data; this starts the mirroring. Only then can it become secondary.'
-  run: ['kubectl get volumereplication -A']
   seen: 'rpc error: code = InvalidArgument desc = mirroring is not enabled on 0001-0009-rook-ceph-0000000000000002-1, image is in disabled Mode'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/csi-addons/rbd/replication.go
 - says: 'secondary image status is up=true and state=error'
@@ -5224,7 +4641,6 @@ messages:
   lasts: true
   means: 'the volume is secondary on both sides, so no one leads and its replication cannot be switched off'
   cure: 'Set replicationState: primary in the VolumeReplication of the side that has the newest data, and leave the other one secondary. This one then goes on by itself.'
-  run: ['kubectl get volumereplication -A']
   seen: 'rpc error: code = InvalidArgument desc = invalid arguments provided: secondary image status is up=true and state=unknown'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/replication.go
 - says: 'Force resync to recover volume'
@@ -5238,21 +4654,18 @@ messages:
   lasts: true
   means: 'no rbd-mirror daemon of this side works on the volume, so its copy is not made anew'
   cure: 'Bring the rook-ceph-rbd-mirror pods of this side to Ready, and let them reach the monitors and OSDs of the other one. The VolumeReplication then goes on by itself.'
-  run: ['kubectl -n {ns} get pods -l app=rook-ceph-rbd-mirror -o wide']
   seen: 'rpc error: code = Internal desc = not resyncing. Local status: daemon up=false image is in "unknown" state'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.9/internal/csi-addons/rbd/replication.go
 - says: 'not all volumes belong to the same group'
   lasts: true
   means: 'some of the volumes that are to be handled together are in an RBD group already, and the others are not or are in another one'
   cure: 'Give labels to the claims so that the selector of the VolumeGroupSnapshot or VolumeGroupReplication fits exactly those of one group, or delete the VolumeGroupReplication that holds some of them.'
-  run: ['kubectl get volumegroupsnapshot,volumegroupreplication -A']
   seen: 'rpc error: code = Internal desc = not all volumes belong to the same group'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/group_controllerserver.go
 - says: 'required ''pool'' option missing in volume group parameters'
   lasts: true
   means: 'the class of the volume group has no parameter pool, in which Ceph keeps the group'
   cure: 'Recreate the VolumeGroupSnapshotClass or VolumeGroupReplicationClass with pool set to the pool of the volumes. Groups that exist are not touched.'
-  run: ['kubectl get volumegroupsnapshotclass,volumegroupreplicationclass -o yaml']
   seen: 'rpc error: code = Internal desc = failed to create volume group "groupsnapshot-1-vg": required ''pool'' option missing in volume group parameters'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/manager.go
 - says: 'no snapshot with backingSnapshotID {snapshot} found in {path}'
@@ -5265,7 +4678,6 @@ messages:
   lasts: true
   means: 'CephFS could not hold all writes to these volumes within 3 minutes, since a client or the MDS is too slow to flush, so no group snapshot is taken'
   cure: 'Look for slow or silent clients in "ceph health detail", and wait until heavy writing is over. Then delete the VolumeGroupSnapshot and make it again; the volumes themselves go on as before.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail']
   seen: 'rpc error: code = Internal desc = quiesce operation is in TIMEDOUT state'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/cephfs/groupcontrollerserver.go
 - says: 'quiesce operation is in EXPIRED state'
@@ -5278,35 +4690,30 @@ messages:
   lasts: true
   means: 'the StorageClass for NVMe-oF lacks the parameter {field}'
   cure: 'Recreate the StorageClass with {field}, as in storageclass.yaml of deploy/examples/csi/nvmeof of Rook. Waiting claims are tried again by themselves.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = request validation failed: missing required parameter: subsystemNQN'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/controller/controllerserver.go
 - says: 'must specify either ''listeners'' xor ''networkMask'''
   lasts: true
   means: 'the StorageClass for NVMe-oF must say in exactly one way where nodes connect: by listeners or by networkMask'
   cure: 'Recreate the StorageClass with only one of them: listeners with the names of all gateway pods, or networkMask with the network that the gateways listen on. Waiting claims are tried again by themselves.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = request validation failed: must specify either ''listeners'' xor ''networkMask'', but got neither'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/controller/controllerserver.go
 - says: 'invalid listeners parameter: failed to parse listeners JSON'
   lasts: true
   means: 'listeners of the StorageClass for NVMe-oF is no valid JSON list, mostly for a missing comma, quote or bracket'
   cure: 'Correct the list and recreate the StorageClass with it. Each entry needs hostname, the name of a gateway pod; waiting claims are tried again by themselves.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'request validation failed: invalid listeners parameter: failed to parse listeners JSON: invalid character'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/controller/controllerserver.go
 - says: 'listener {number}: missing required fields ({fields})'
   lasts: true
   means: 'an entry in listeners of the StorageClass for NVMe-oF lacks one of these: {fields}'
   cure: 'Recreate the StorageClass with all of them in each entry of listeners; counted from 0, number {number} is the incomplete one. Waiting claims are tried again by themselves.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'invalid listeners parameter: listener 0: missing required fields (hostname)'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/controller/controllerserver.go
 - says: 'setting RBD QoS parameters on NVMe-oF volumes is not supported'
   lasts: true
   means: 'the StorageClass or VolumeAttributesClass limits the speed by the parameters of RBD, and volumes over NVMe-oF have others'
   cure: 'Recreate the class without them. Over NVMe-oF, limits stand in a VolumeAttributesClass and are kept by the gateway.'
-  run: ['kubectl get storageclass -o yaml', 'kubectl get volumeattributesclass -o yaml']
   seen: 'request validation failed: setting RBD QoS parameters on NVMe-oF volumes is not supported'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/controller/controllerserver.go
 - says: 'RBD QoS already configured on this volume, cannot set NVMe-oF gateway QoS'
@@ -5319,14 +4726,12 @@ messages:
   lasts: true
   means: 'this node reaches none of the NVMe-oF gateways that the StorageClass names'
   cure: 'Look whether the gateway pods run, and let the nodes reach them on port 4420 (firewall, NetworkPolicy). The addresses come from listeners of the StorageClass; a pod that got a new one needs a claim made anew, or a fixed address.'
-  run: ['kubectl -n {ns} get pods,svc -l app=rook-ceph-nvmeof']
   seen: 'failed to connect to subsystem: failed to connect to any gateway address for subsystem nqn.2016-06.io.spdk:cnode1.rook-ceph'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/nvmeof_initiator.go
 - says: 'failed to resolve any listener hostnames:'
   lasts: true
   means: 'this node cannot find the addresses of the NVMe-oF gateways, whose names stand in listeners of the StorageClass'
   cure: 'Look whether the gateways run and have a Service of that name. The node plugin is on the host network: let it ask the DNS of the cluster (dnsPolicy ClusterFirstWithHostNet), or give each listener an address.'
-  run: ['kubectl -n {ns} get pods,svc -l app=rook-ceph-nvmeof']
   seen: 'failed to resolve any listener hostnames: listener 0 (rook-ceph-nvmeof-nvmeof-a): lookup rook-ceph-nvmeof-nvmeof-a: no such host'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/nvmeof_initiator.go
 - says: 'nvme_fabrics is not functional, /dev/nvme-fabrics not found'
@@ -5340,7 +4745,6 @@ messages:
   lasts: true
   means: 'Max{kind} of the VolumeAttributesClass is {word}, and must be a plain number without a unit'
   cure: 'Make a VolumeAttributesClass with Max{kind} as a number (speeds in bytes per second), and name it in the claim. The parameters of a class cannot be changed.'
-  run: ['kubectl get volumeattributesclass -o yaml']
   seen: 'invalid value for MaxReadBytesPerSecond: 10M, must be a positive integer'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/cgroup_qos.go
 - says: 'key authentication check failed'
@@ -5360,28 +4764,24 @@ messages:
   lasts: true
   means: 'the StorageClass for NFS has no parameter nfsCluster, so Ceph does not know which server is to export the volume'
   cure: 'Recreate the StorageClass with nfsCluster set to the name of the CephNFS. Waiting claims are tried again by themselves.'
-  run: ['kubectl -n {ns} get cephnfs', 'kubectl get storageclass -o custom-columns=NAME:.metadata.name,NFS:.parameters.nfsCluster']
   seen: 'exporting "0001-0009-rook-ceph-0000000000000001-1" on NFS-cluster "" failed: rados: ret=-22, Invalid argument'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/nfs/controller/volume.go
 - says: 'failed to parse preProvisionedVolume: strconv.ParseBool: parsing "{word}"'
   lasts: true
   means: 'staticVolume of a volume that was made by hand is {word}, and ceph-csi takes only true and false'
   cure: 'Make the PersistentVolume again with staticVolume: "true" in spec.csi.volumeAttributes. With reclaim policy Retain nothing in Ceph is touched by that.'
-  run: ['kubectl get pv -o yaml']
   seen: 'failed to parse preProvisionedVolume: strconv.ParseBool: parsing "yes": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/cephfs/store/volumeoptions.go
 - says: 'service account restriction does not match pod''s service account'
   lasts: true
   means: 'the image or subvolume of this volume lists the ServiceAccounts that may mount it, and the one of the pod is not among them'
   cure: 'Run the pod with an allowed ServiceAccount, or add its own to the list: for RBD with "rbd image-meta set" under .rbd.csi.ceph.com/serviceaccount, for CephFS with "ceph fs subvolume metadata set" under .cephfs.csi.ceph.com/serviceaccount. The volume must then be attached anew.'
-  run: ['kubectl -n {object_ns} get pod {object} -o yaml']
   seen: 'rpc error: code = PermissionDenied desc = volume 0001-0009-rook-ceph-0000000000000002-1 service account restriction does not match pod''s service account'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/validate.go
 - says: 'AttachVolume.Attach failed for volume "{volume}" : rpc error: {...}provided secret is empty'
   lasts: true
   means: 'volume {volume} names no secret for attaching, which NVMe-oF volumes need since ceph-csi 3.17'
   cure: 'Recreate the StorageClass with csi.storage.k8s.io/controller-publish-secret-name and -namespace, set like those of the provisioner. Volumes that exist need it in spec.csi.controllerPublishSecretRef: set their reclaim policy to Retain, then make the PersistentVolume again with it.'
-  run: ['kubectl get pv {volume} -o yaml']
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : rpc error: code = InvalidArgument desc = provided secret is empty'
   source: https://github.com/ceph/ceph-csi/blob/devel/PendingReleaseNotes.md
 - says: 'Slow GRPC call {method} (9m'
@@ -5389,14 +4789,12 @@ messages:
   lasts: true
   means: 'a request ({method}) hung for 10 minutes, mostly since Ceph did not answer, and since ceph-csi 3.17 the driver then ends itself'
   cure: 'Make Ceph answer first: look for inactive placement groups, a missing MDS or a network fault. The driver then stays up by itself. If one volume hangs for good and disturbs the others on its node, start the driver with --feature-gates=SlowGRPCRestart=false until it is mended.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail']
   seen: 'Slow GRPC call /csi.v1.Node/NodeStageVolume (9m30s)'
   source: https://github.com/ceph/ceph-csi/pull/6286
 - says: 'Slow GRPC call {method} ('
   weak: true
   means: 'a request of Kubernetes ({method}) hangs in the driver, mostly since Ceph does not answer'
   cure: 'Look for inactive placement groups, a missing MDS or a network fault between the CSI pods and Ceph. When Ceph answers, the request ends by itself.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail']
   seen: 'Slow GRPC call /csi.v1.Controller/CreateVolume (3m0s)'
   source: https://github.com/ceph/ceph-csi/pull/4847
 - says: 'cannot restore from snapshot {snapshot}: volume size {asked} is smaller than source volume size'
@@ -5404,7 +4802,6 @@ messages:
   lasts: true
   means: 'ceph-csi before 3.7 compares the size that is asked for with what Ceph reports of the snapshot, and that is a little more than the size of its volume'
   cure: 'Delete the claim that waits and create it somewhat larger than its source, 1Gi more is enough. Rook 1.10 and later (ceph-csi 3.7) restore to the same size. The snapshot is whole.'
-  run: ['kubectl get pvc,volumesnapshot -A']
   seen: 'rpc error: code = InvalidArgument desc = cannot restore from snapshot csi-snap-1: volume size 42951770112 is smaller than source volume size 42949672960'
   source: https://github.com/ceph/ceph-csi/issues/3147
 - says: 'rbd: map failed: (5) Input/output error'
@@ -5421,14 +4818,13 @@ messages:
   lasts: true
   means: 'the first try to mount this volume on the node never ended, though Ceph is well: mostly it hangs in the kernel of the node'
   cure: 'Delete the pod of the driver''s node plugin on this node, which drops the old request. If the next mount hangs as well, while other nodes mount volumes, drain and reboot the node: only that ends a mount that hangs in the kernel. Until then let the pod run on another node.'
-  run: ['kubectl cordon {node}', 'kubectl -n {operator_ns} get pods -o wide --field-selector spec.nodeName={node}', 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data']
+  run: ['kubectl cordon {node}', 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Aborted desc = an operation with the given Volume ID 0001-0009-rook-ceph-0000000000000001-11111111 already exists'
   source: https://github.com/rook/rook/issues/15226
 
 - says: 'desc = panic runtime error'
   means: 'the CSI driver met a fault of its own while it worked on this request; it goes on running, and the request is tried again'
   cure: 'Upgrade ceph-csi to the newest patch release. If that does not help, read what stands below "panic occurred" in the log of the container csi-rbdplugin or csi-cephfsplugin: the first line with ceph-csi/internal names the place, for a report.'
-  run: ['kubectl -n {operator_ns} get pods -o custom-columns=NAME:.metadata.name,IMAGES:.spec.containers[*].image']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = panic runtime error: invalid memory address or nil pointer dereference'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-common/utils.go
 - says: 'ceph-csi/internal/rbd.RunVolumeHealer'
@@ -5436,7 +4832,6 @@ messages:
   releases: 'ceph-csi >=3.4.0, ceph-csi <3.12.2'
   means: 'a volume that is no CSI volume is attached to a node, and this release of ceph-csi breaks off at that each time its RBD node plugin starts'
   cure: 'Upgrade ceph-csi to 3.12.2 or later (Rook 1.15.2). Until then find the VolumeAttachment whose PersistentVolume has no CSI driver, and move the pod that uses it to another node; the plugin then starts.'
-  run: ['kubectl get volumeattachment -o wide', 'kubectl get pv -o custom-columns=NAME:.metadata.name,CSI:.spec.csi.driver']
   seen: 'github.com/ceph/ceph-csi/internal/rbd.RunVolumeHealer(0xc0006c5208, 0xc0003f4460)'
   source: https://github.com/ceph/ceph-csi/issues/4807
 - says: 'read_from_replica=localize,crush_location={labels}:|'
@@ -5444,7 +4839,6 @@ messages:
   releases: 'ceph-csi >=3.8.0, ceph-csi <3.12.0'
   means: 'a topology label of the node is empty, and this release of ceph-csi hands it on to the kernel, which refuses the mount'
   cure: 'Give the label a value or take it off the node ("kubectl label node {node} <label>-"), then delete the CSI node plugin pod there. Or switch read affinity off (spec.csi.readAffinity.enabled of the CephCluster). ceph-csi 3.12 and later leave empty labels out (Rook 1.15).'
-  run: ['kubectl get node {node} --show-labels']
   seen: 'an error (exit status 22) occurred while running rbd args: [--id csi-rbd-node -m 192.0.2.1:6789 --keyfile=***stripped*** map replicapool/csi-vol-1 --device-type krbd --options noudev --options read_from_replica=localize,crush_location=zone:|region:eu]'
   source: https://github.com/ceph/ceph-csi/commit/f11fa815c
 - says: 'read_from_replica=localize,crush_location={labels}:]'
@@ -5452,7 +4846,6 @@ messages:
   releases: 'ceph-csi >=3.8.0, ceph-csi <3.12.0'
   means: 'a topology label of the node is empty, and this release of ceph-csi hands it on to the kernel, which refuses the mount'
   cure: 'Give the label a value or take it off the node ("kubectl label node {node} <label>-"), then delete the CSI node plugin pod there. Or switch read affinity off (spec.csi.readAffinity.enabled of the CephCluster). ceph-csi 3.12 and later leave empty labels out (Rook 1.15).'
-  run: ['kubectl get node {node} --show-labels']
   seen: 'an error (exit status 22) occurred while running rbd args: [--id csi-rbd-node -m 192.0.2.1:6789 --keyfile=***stripped*** map replicapool/csi-vol-1 --device-type krbd --options noudev --options read_from_replica=localize,crush_location=region:eu|zone:]'
   source: https://github.com/ceph/ceph-csi/commit/f11fa815c
 - says: 'read_from_replica=localize,crush_location={labels}:,'
@@ -5460,7 +4853,6 @@ messages:
   releases: 'ceph-csi >=3.8.0, ceph-csi <3.12.0'
   means: 'a topology label of the node is empty, and this release of ceph-csi hands it on to the kernel, which refuses the mount'
   cure: 'Give the label a value or take it off the node ("kubectl label node {node} <label>-"), then delete the CSI node plugin pod there. Or switch read affinity off (spec.csi.readAffinity.enabled of the CephCluster). ceph-csi 3.12 and later leave empty labels out (Rook 1.15).'
-  run: ['kubectl get node {node} --show-labels']
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 192.0.2.1:6789:/volumes/csi/csi-vol-1/ab /var/lib/kubelet/plugins/kubernetes.io/csi/cephfs.csi.ceph.com/ab/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-1,mds_namespace=myfs,read_from_replica=localize,crush_location=region:eu|zone:,_netdev]'
   source: https://github.com/ceph/ceph-csi/commit/f11fa815c
 - says: 'badly formatted map/unmap options'
@@ -5468,7 +4860,6 @@ messages:
   releases: 'ceph-csi <3.6.0'
   means: 'mapOptions of the StorageClass have a colon within an option, which this release of ceph-csi takes for the name of a mounter'
   cure: 'Upgrade ceph-csi to 3.6 or later (Rook 1.9), and keep krbd: or nbd: in front of the options. Until then use only options without a colon: volumes that exist carry the text in volumeAttributes of their PersistentVolume.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,OPTIONS:.spec.csi.volumeAttributes.mapOptions']
   seen: 'GRPC error: badly formatted map/unmap options: "krbd:read_from_replica=localize,crush_location=zone:zone1;"'
   source: https://github.com/ceph/ceph-csi/issues/2910
 - says: 'reading file "/sys/bus/rbd/supported_features" failed'
@@ -5476,7 +4867,6 @@ messages:
   releases: 'ceph-csi >=3.5.0, ceph-csi <3.6.2'
   means: 'the kernel of this node is too old to say what its RBD client can do, and this release of ceph-csi does not start without that'
   cure: 'Upgrade ceph-csi to 3.6.2 or later (Rook 1.9.5), or install kernel 4.11 or later on the node. Volumes that are mounted there go on working.'
-  run: ['kubectl get nodes -o wide']
   seen: 'E0510 09:12:33.102938 1 rbd_util.go:249] reading file "/sys/bus/rbd/supported_features" failed: open /sys/bus/rbd/supported_features: no such file or directory'
   source: https://github.com/ceph/ceph-csi/issues/2678
 - says: 'nodeStageVolume request failed, volID:'
@@ -5484,7 +4874,6 @@ messages:
   releases: 'ceph-csi >=3.4.0, ceph-csi <3.7.0, kubernetes >=1.24'
   means: 'Kubernetes keeps its mounts in another folder since 1.24, and this release of ceph-csi does not find them when it wants to connect volumes with the mounter rbd-nbd again after a restart'
   cure: 'Delete the pods on this node that use such volumes, so that they are mounted anew; until then they get input/output errors. Upgrade ceph-csi to 3.7 or later (Rook 1.10), or use the default mounter of the kernel.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,MOUNTER:.spec.csi.volumeAttributes.mounter']
   seen: 'nodeStageVolume request failed, volID: 0001-0009-rook-ceph-0000000000000001-1111, stagingPath: /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount, err: rpc error: code = Internal'
   source: https://github.com/ceph/ceph-csi/issues/3176
 - says: 'formatStagingTargetPath failed volID:'
@@ -5492,14 +4881,12 @@ messages:
   releases: 'ceph-csi >=3.7.0'
   means: 'the release number of this Kubernetes cluster has a plus sign, as with many cloud providers, which ceph-csi cannot read, so volumes with the mounter rbd-nbd are not connected again after a restart of the node plugin'
   cure: 'Delete the pods on this node that use such volumes, so that they are mounted anew. For the future leave mounter out of the StorageClass: volumes that the kernel maps do not depend on the plugin.'
-  run: ['kubectl version', 'kubectl get pv -o custom-columns=NAME:.metadata.name,MOUNTER:.spec.csi.volumeAttributes.mounter']
   seen: 'formatStagingTargetPath failed volID: 0001-0009-rook-ceph-0000000000000001-1111, err: failed to get server version: failed to convert Kubernetes minor version "27+" to int: strconv.Atoi: parsing "27+": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_healer.go
 - says: 'list volumeAttachments failed, err:'
   weak: true
   means: 'the RBD node plugin may not list VolumeAttachments, so it does not connect volumes with the mounter rbd-nbd again after it was restarted'
   cure: 'Apply the roles of the node plugin of the release that runs (for Rook common.yaml or the chart), then delete the pods that use such volumes. Volumes that the kernel maps are not concerned.'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,MOUNTER:.spec.csi.volumeAttributes.mounter']
   seen: 'list volumeAttachments failed, err: volumeattachments.storage.k8s.io is forbidden: User "system:serviceaccount:ceph-csi:rbd-csi-nodeplugin" cannot list resource "volumeattachments" in API group "storage.k8s.io" at the cluster scope'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_healer.go
 - says: 'missing required field fsName'
@@ -5507,7 +4894,6 @@ messages:
   releases: 'ceph-csi <3.10.2'
   means: 'this release of ceph-csi wants fsName also in a CephFS volume that was made by hand, though the mount does not need it'
   cure: 'Make the PersistentVolume again with fsName, the name of the filesystem, in spec.csi.volumeAttributes and with persistentVolumeReclaimPolicy: Retain; the folder in Ceph is not touched. Or upgrade ceph-csi to 3.10.2 or later (Rook 1.13.5).'
-  run: ['kubectl get pv -o custom-columns=NAME:.metadata.name,STATIC:.spec.csi.volumeAttributes.staticVolume,FS:.spec.csi.volumeAttributes.fsName']
   seen: 'MountVolume.MountDevice failed for volume "cephfs-static" : rpc error: code = Internal desc = missing required field fsName'
   source: https://github.com/ceph/ceph-csi/issues/4311
 - says: '(signal: killed) occurred while running cryptsetup args: [-q luksFormat'
@@ -5515,14 +4901,12 @@ messages:
   releases: 'ceph-csi <3.8.1'
   means: 'this release of ceph-csi lets cryptsetup take memory after the size of the node when it encrypts a new volume, which is more than the limit of its container'
   cure: 'Upgrade ceph-csi to 3.8.1 or later (Rook 1.12), which needs 32 MiB. Until then raise the memory limit of csi-rbdplugin to 2Gi in CSI_RBD_PLUGIN_RESOURCE of the ConfigMap rook-ceph-operator-config. The volume is new and has no data yet.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o yaml']
   seen: 'an error (signal: killed) occurred while running cryptsetup args: [-q luksFormat --type luks2 --hash sha256 /dev/rbd0 -d /dev/stdin]'
   source: https://github.com/ceph/ceph-csi/commit/0ec6e10bf
 - says: '(signal: killed) occurred while running cryptsetup args: [luksOpen'
   lasts: true
   means: 'opening this encrypted volume needs more memory than the container may take, as ceph-csi before 3.8.1 encrypted it on a node with much memory'
   cure: 'Raise the memory limit of the container csi-rbdplugin in the node plugin to 2Gi: in spec.nodePlugin.resources.plugin of the Driver (Rook 1.19 and earlier: CSI_RBD_PLUGIN_RESOURCE in the ConfigMap rook-ceph-operator-config). The data and the key are whole; do not format the volume.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io -o yaml', 'kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o yaml']
   seen: 'an error (signal: killed) occurred while running cryptsetup args: [luksOpen /dev/rbd4 luks-rbd-0001-0009-rook-ceph-1 --disable-keyring -d /dev/stdin]'
   source: https://github.com/ceph/ceph-csi/commit/0ec6e10bf
 - says: 'failed to provision volume with StorageClass "{class}": {...}missing encryption passphrase in secrets'
@@ -5531,7 +4915,6 @@ messages:
   releases: 'ceph-csi =3.8.0'
   means: 'ceph-csi 3.8.0 takes encrypted: "false" in the StorageClass {class} for a wish to encrypt'
   cure: 'Upgrade ceph-csi to 3.8.1 or later (Rook 1.12). Until then make the StorageClass {class} again without the parameter encrypted; its volumes are not touched by that.'
-  run: ['kubectl get storageclass {class} -o yaml']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = InvalidArgument desc = invalid encryption kms configuration: missing encryption passphrase in secrets'
   source: https://github.com/ceph/ceph-csi/commit/826f392a9
 - says: 'have the same VolID ('
@@ -5539,7 +4922,6 @@ messages:
   releases: 'ceph-csi <3.5.0'
   means: 'this release of ceph-csi mixes up the copy and its source when it clones or restores an encrypted volume'
   cure: 'Upgrade ceph-csi to 3.5 or later (Rook 1.9); the waiting claim is then tried again by itself. Until then copy the files with a pod that mounts the source and a new encrypted volume. The source is whole.'
-  run: ['kubectl -n {operator_ns} get pods -o custom-columns=NAME:.metadata.name,IMAGES:.spec.containers[*].image']
   seen: 'BUG: "replicapool/csi-vol-1" and "replicapool/csi-vol-2" have the same VolID (0001-0009-rook-ceph-0000000000000001-1111) set!? Call stack:'
   source: https://github.com/ceph/ceph-csi/commit/08728b631
 - says: 'unexpected result status {status} expected success'
@@ -5547,7 +4929,6 @@ messages:
   releases: 'ceph-csi =3.7.0'
   means: 'ceph-csi 3.7.0 sends the KMIP key store a wrong value when it asks for the key of a volume, so volumes are made but never mounted'
   cure: 'Upgrade ceph-csi to 3.7.1 or later (Rook 1.10.3). The keys and the data are whole: do not make the volumes again.'
-  run: ['kubectl -n {operator_ns} get pods -o custom-columns=NAME:.metadata.name,IMAGES:.spec.containers[*].image']
   seen: 'unexpected result status OperationFailed expected success Success'
   source: https://github.com/ceph/ceph-csi/commit/f3675f4f2
 - says: 'failed to unwrap the DEK: kp.Error'
@@ -5555,7 +4936,6 @@ messages:
   releases: 'ceph-csi >=3.5.0, ceph-csi <3.6.0'
   means: 'this release of ceph-csi locks the keys of volumes with additional data at IBM Key Protect, and leaves these out when it wants to unlock them'
   cure: 'Upgrade ceph-csi to 3.6 or later (Rook 1.9). The keys and the data are whole: do not delete the claims.'
-  run: ['kubectl -n {operator_ns} get pods -o custom-columns=NAME:.metadata.name,IMAGES:.spec.containers[*].image']
   seen: 'failed to unwrap the DEK: kp.Error: correlation_id=''1'', msg=''Bad Request: Unwrap with key could not be performed'', reasons=''[INVALID_FIELD_ERR: The field `ciphertext` must be: the original base64 encoded ciphertext from the wrap operation'
   source: https://github.com/ceph/ceph-csi/commit/1c3baa072
 - says: 'failed to find token in ServiceAccount {account}'
@@ -5563,7 +4943,6 @@ messages:
   releases: 'ceph-csi <3.7.0, kubernetes >=1.24'
   means: 'Kubernetes no longer makes a Secret with a token for each ServiceAccount since 1.24, and this release of ceph-csi needs one to log in to Vault'
   cure: 'Upgrade ceph-csi to 3.7 or later (Rook 1.10) with its roles. Until then make a Secret of type kubernetes.io/service-account-token with the annotation kubernetes.io/service-account.name for {account}, and name it under secrets of that ServiceAccount.'
-  run: ['kubectl get serviceaccounts -A | grep ceph-csi']
   seen: 'rpc error: code = Internal desc = invalid encryption kms configuration: failed to find token in ServiceAccount tenant/ceph-csi-vault-sa'
   source: https://github.com/ceph/ceph-csi/commit/7a2dd4c3c
 - says: 'failed to provision volume{...}image not found: RBD image not found'
@@ -5571,7 +4950,7 @@ messages:
   releases: 'ceph-csi >=3.6.0, ceph-csi <3.12.0'
   means: 'the volume to copy came from a snapshot that was deleted since and lies in the trash of the pool, where this release of ceph-csi does not find it'
   cure: 'Make the source volume independent with "ceph rbd task add flatten <pool>/<image>"; it may be in use, and the claim is then tried again. The image is spec.csi.volumeAttributes.imageName of its PersistentVolume. ceph-csi 3.12 and later need no such step (Rook 1.15).'
-  run: ['kubectl get pv -o custom-columns=CLAIM:.spec.claimRef.name,POOL:.spec.csi.volumeAttributes.pool,IMAGE:.spec.csi.volumeAttributes.imageName', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = image not found: RBD image not found'
   source: https://github.com/ceph/ceph-csi/commit/c34b31ee0
 - says: 'created volume capacity {got} less than requested capacity {wanted}'
@@ -5579,7 +4958,6 @@ messages:
   releases: 'ceph-csi >=3.7.0, ceph-csi <3.10.0'
   means: 'this release of ceph-csi rounds the size of a CephFS volume down if it is not a whole number of MiB, so the volume gets smaller than the {wanted} bytes of the claim'
   cure: 'Make the claim again with a size in Gi or Mi, such as 10Gi in place of 10G. Or upgrade ceph-csi to 3.10 or later (Rook 1.13); the claim is then tried again by itself.'
-  run: ['kubectl get pvc -A -o custom-columns=NS:.metadata.namespace,NAME:.metadata.name,SIZE:.spec.resources.requests.storage']
   seen: 'created volume capacity 9999220736 less than requested capacity 10000000000'
   source: https://github.com/ceph/ceph-csi/issues/4179
 - says: 'subvolume group ''{group}'' does not exist'
@@ -5587,7 +4965,7 @@ messages:
   releases: 'ceph-csi <3.7.1'
   means: 'this release of ceph-csi makes the subvolume group {group} only once for a Ceph cluster, so a second filesystem, or one that was made anew, lacks it'
   cure: 'Make the group with the command below, once for each filesystem; waiting claims are then tried again. ceph-csi 3.7.1 and later make it by themselves (Rook 1.10.3).'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolumegroup create <filesystem> {group}']
+  run: ['# with fsName of the StorageClass: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolumegroup create <filesystem> {group}']
   seen: 'rpc error: code = Internal desc = rados: ret=-2, No such file or directory: "subvolume group ''csi'' does not exist"'
   source: https://github.com/ceph/ceph-csi/commit/e08143a88
 - says: 'subvolume group ''{group}'' does not exist'
@@ -5596,7 +4974,7 @@ messages:
   releases: 'ceph-csi >=3.10.0'
   means: 'since 3.10 ceph-csi no longer makes the subvolume group {group} itself, and this filesystem does not have it'
   cure: 'Make the group once on the Ceph cluster with the command below; waiting claims are then tried again. If another group shall be used, name it in cephFS.subvolumeGroup of config.json in the ConfigMap ceph-csi-config.'
-  run: ['ceph fs ls', 'ceph fs subvolumegroup create <filesystem> {group}']
+  run: ['ceph fs ls', '# with fsName of the StorageClass: ceph fs subvolumegroup create <filesystem> {group}']
   seen: 'rpc error: code = Internal desc = rados: ret=-2, No such file or directory: "subvolume group ''csi'' does not exist"'
   source: https://github.com/ceph/ceph-csi/commit/6f9b1ab04
 - says: 'No handler found for ''fs subvolume metadata'
@@ -5604,7 +4982,6 @@ messages:
   releases: 'ceph-csi >=3.7.0, ceph-csi <3.7.2'
   means: 'this release of ceph-csi gives up a CephFS volume if the Ceph cluster is too old to keep the name of its claim'
   cure: 'Upgrade ceph-csi to 3.7.2 or later (Rook 1.10.4), which goes on without the name. Until then set CSI_ENABLE_METADATA to "false" in the ConfigMap rook-ceph-operator-config (manifests: --setmetadata=false).'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph versions']
   seen: 'API call not implemented server-side: No handler found for ''fs subvolume metadata set'''
   source: https://github.com/ceph/ceph-csi/issues/3347
 - says: 'response status not empty: "Export does not exist"'
@@ -5612,7 +4989,6 @@ messages:
   releases: 'ceph-csi >=3.6.0, ceph-csi <3.6.2'
   means: 'the NFS export of a deleted claim is gone already, and this release of ceph-csi takes that for an error and keeps its CephFS volume'
   cure: 'Upgrade ceph-csi to 3.6.2 or later (Rook 1.9.5); the volume is then deleted by itself. It only takes space until then.'
-  run: ['kubectl get pv | grep Released']
   seen: 'rpc error: code = InvalidArgument desc = failed to delete export: failed to remove "0001-0009-rook-ceph-0000000000000001-1111" from NFS-cluster "my-nfs": response status not empty: "Export does not exist"'
   source: https://github.com/ceph/ceph-csi/commit/9d7faf850
 - says: 'ensureImageCleanup('
@@ -5620,7 +4996,6 @@ messages:
   releases: 'ceph-csi >=3.5.0, ceph-csi <3.13.0'
   means: 'the RBD image of a deleted claim or snapshot is gone already, only the note that ceph-csi keeps of it is left, and this release breaks off at that'
   cure: 'Upgrade ceph-csi to 3.13 or later (Rook 1.16); the deletion then ends by itself. Nothing is lost by waiting, as the image no longer exists. Other volumes are not concerned.'
-  run: ['kubectl get pv | grep -v Bound', 'kubectl get volumesnapshotcontent']
   seen: 'github.com/ceph/ceph-csi/internal/rbd.(*rbdImage).ensureImageCleanup(0xc000b06000, {0x2b3f5a8, 0xc000c8e1b0})'
   source: https://github.com/ceph/ceph-csi/commit/d33e6b14f
 - says: 'desc = panic runtime error'
@@ -5637,7 +5012,7 @@ messages:
   releases: 'ceph-csi <3.7.0'
   means: 'this release of ceph-csi reports a promoted image as broken as long as the other Ceph cluster is down, so the VolumeReplication never shows Primary'
   cure: 'See with "rbd mirror image status" whether the image is primary here. If so, the workload can start: the fault is only in the report. Upgrade ceph-csi to 3.7 or later (Rook 1.10), so that the VolumeReplication gets ready.'
-  run: ['kubectl get volumereplication -A', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status <pool> --verbose']
+  run: ['# with the pool of the StorageClass: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status <pool> --verbose']
   seen: 'rpc error: code = Internal desc = replicapool/csi-vol-1 mirrored image is not healthy. State is up=false, state="unknown"'
   source: https://github.com/ceph/ceph-csi/commit/8c5563a9b
 - says: 'remote image {image} is not healthy. State is up='
@@ -5645,15 +5020,14 @@ messages:
   releases: 'ceph-csi <3.7.0'
   means: 'this release of ceph-csi waits for the copy of {image} on the other Ceph cluster before it reports the promotion, also if that cluster is down'
   cure: 'See with "rbd mirror image status" whether the image is primary here. If so, the workload can start: the fault is only in the report. Upgrade ceph-csi to 3.7 or later (Rook 1.10), so that the VolumeReplication gets ready.'
-  run: ['kubectl get volumereplication -A', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {image}']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {image}']
   seen: 'rpc error: code = Internal desc = remote image replicapool/csi-vol-1 is not healthy. State is up=false, state="unknown"'
   source: https://github.com/ceph/ceph-csi/commit/8c5563a9b
 - says: 'failed to blocklist IP "{ip}": "blocklisting cidr:'
   lasts: true
   releases: 'ceph-csi >=3.7.1, ceph-csi <3.8.0'
   means: 'Ceph has locked out {ip}, but this release of ceph-csi takes its report of success for an error, so the NetworkFence shows Failed'
-  cure: 'See with the command below that {ip} is in the list: then the node is locked out, and its volumes may be used elsewhere. Upgrade ceph-csi to 3.8 or later (Rook 1.11), so that the NetworkFence shows it.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls']
+  cure: 'If the blocklist of Ceph has {ip}, the node is locked out, and its volumes may be used elsewhere. Upgrade ceph-csi to 3.8 or later (Rook 1.11), so that the NetworkFence shows it.'
   seen: 'failed to blocklist IP "10.1.114.75/32": "blocklisting cidr:10.1.114.75:0/32 until 2027-11-10T12:00:00.000000+0000 (157784760 sec)\n"'
   source: https://github.com/ceph/ceph-csi/commit/eb21d75ef
 - says: 'failed to extract IP address, incorrect format:'
@@ -5661,7 +5035,6 @@ messages:
   releases: 'ceph-csi =3.10.0'
   means: 'ceph-csi 3.10.0 cannot read the addresses of CephFS clients that connect by the newer protocol or by IPv6, so it locks nobody out'
   cure: 'Upgrade ceph-csi to 3.10.1 or later (Rook 1.13.1). Until then lock the dead node out by hand with "ceph osd blocklist add <address>", once it is certain that it is down.'
-  run: ['kubectl get networkfence', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls']
   seen: 'error fetching client IP: failed to extract IP address, incorrect format: client.4305 v1:172.21.9.34:0/422650892'
   source: https://github.com/ceph/ceph-csi/commit/bee77f7fa
 - says: 'missing ID field ''userID'' in secrets'
@@ -5670,7 +5043,6 @@ messages:
   releases: 'ceph-csi =3.10.0'
   means: 'ceph-csi 3.10.0 looks for userID and userKey in the Secret when it locks out CephFS clients, and the Secret for that has adminID and adminKey'
   cure: 'Upgrade ceph-csi to 3.10.1 or later (Rook 1.13.1). Until then lock the dead node out by hand with "ceph osd blocklist add <address>", once it is certain that it is down.'
-  run: ['kubectl get networkfence {object} -o yaml']
   seen: 'rpc error: code = InvalidArgument desc = missing ID field ''userID'' in secrets'
   source: https://github.com/ceph/ceph-csi/commit/51faa2ad7
 - says: 'command succeeded: blkdiscard ['
@@ -5678,7 +5050,6 @@ messages:
   releases: 'ceph-csi >=3.5.0, ceph-csi <3.6.0'
   means: 'a ReclaimSpaceJob ran on a raw block volume, and this release of ceph-csi then discards all data on the volume'
   cure: 'Delete the ReclaimSpaceJobs and ReclaimSpaceCronJobs of all claims with volumeMode: Block at once, and take the schedule annotation off these claims and their namespace. Restore the volume in the message from a snapshot or a backup. ceph-csi 3.6 and later refuse such jobs (Rook 1.9).'
-  run: ['kubectl get reclaimspacecronjobs,reclaimspacejobs -A', 'kubectl get pvc -A -o custom-columns=NS:.metadata.namespace,NAME:.metadata.name,MODE:.spec.volumeMode | grep Block']
   seen: 'command succeeded: blkdiscard [/var/lib/kubelet/plugins/kubernetes.io/csi/volumeDevices/publish/pvc-1/3f1c]'
   source: https://github.com/ceph/ceph-csi/commit/3a64ee48c
 - says: 'flag provided but not defined: -enablegrpcmetrics'
@@ -5686,7 +5057,6 @@ messages:
   releases: 'ceph-csi >=3.10.0'
   means: 'the image of ceph-csi is newer than what starts it: ceph-csi 3.10 dropped this flag, and Rook before 1.13 still gives it'
   cure: 'Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook takes the image of its release; or upgrade Rook to 1.13 or later. Without Rook apply the manifests or the chart of the same release as the image.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o yaml']
   seen: 'flag provided but not defined: -enablegrpcmetrics'
   source: https://github.com/RamenDR/ramen/issues/1205
 - says: 'flag provided but not defined: -setmetadata'
@@ -5694,7 +5064,6 @@ messages:
   releases: 'ceph-csi >=3.17.0'
   means: 'the image of ceph-csi is newer than what starts it: ceph-csi 3.17 dropped this flag, and Rook before 1.20 still gives it'
   cure: 'Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook takes the image of its release; or upgrade Rook to 1.20 or later. With the CSI operator alone take enableMetadata out of the Driver and the OperatorConfig.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o yaml', 'kubectl -n {operator_ns} get drivers.csi.ceph.io -o yaml']
   seen: 'flag provided but not defined: -setmetadata'
   source: https://github.com/ceph/ceph-csi/pull/6225
 - says: 'flag provided but not defined: -enable-fencing'
@@ -5702,7 +5071,6 @@ messages:
   releases: 'ceph-csi <3.15.0'
   means: 'the image of ceph-csi is older than the CSI operator that starts it: this flag came with ceph-csi 3.15'
   cure: 'Take your own image of ceph-csi out of the image set that spec.imageSet of the Driver or the OperatorConfig names, so that the operator uses that of its release; or put ceph-csi 3.15 or later there.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml', 'kubectl -n {operator_ns} get configmaps']
   seen: 'flag provided but not defined: -enable-fencing'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.1/internal/utils/csi.go
 - says: 'flag provided but not defined: -logslowopinterval'
@@ -5710,7 +5078,7 @@ messages:
   releases: 'ceph-csi <3.13.0'
   means: 'the image of ceph-csi is older than the chart that starts it: this flag came with ceph-csi 3.13'
   cure: 'Take your own image tag for the CSI plugin (nodeplugin.plugin.image.tag) out of the values of the chart, so that it uses the image of its release, or install the chart in the release of the image.'
-  run: ['helm list -A', 'kubectl get pods -A -o custom-columns=NAME:.metadata.name,IMAGES:.spec.containers[*].image | grep cephcsi']
+  run: ['helm list -A']
   seen: 'flag provided but not defined: -logslowopinterval'
   source: https://github.com/ceph/ceph-csi/commit/7a727c2a4
 - says: 'error generating accessibility requirements: no available topology found'
@@ -5719,7 +5087,6 @@ messages:
   releases: 'ceph-csi =3.12.0'
   means: 'ceph-csi 3.12.0 brings a csi-provisioner that asks for the zones of the nodes, also where nobody uses them'
   cure: 'Upgrade the chart or the manifests of ceph-csi to 3.12.1 or later. Until then add --immediate-topology=false to the arguments of the container csi-provisioner. Waiting claims are then tried again.'
-  run: ['kubectl get deploy -A | grep provisioner']
   seen: 'failed to provision volume with StorageClass "csi-rbd-sc": error generating accessibility requirements: no available topology found'
   source: https://github.com/ceph/ceph-csi/commit/55f221ff5
 - says: 'provisioner" cannot list resource "nodes"'
@@ -5728,7 +5095,6 @@ messages:
   releases: 'ceph-csi >=3.12.0, ceph-csi <3.12.2'
   means: 'the chart of this release of ceph-csi lets csi-provisioner read nodes only if topology is set, and without that right it makes no volumes'
   cure: 'Upgrade the chart to 3.12.2 or later. Until then allow get, list and watch on nodes and on csinodes (storage.k8s.io) in the ClusterRole of the ServiceAccount in the message, and delete the provisioner pods.'
-  run: ['kubectl get clusterroles | grep provisioner']
   seen: 'failed to list *v1.Node: nodes is forbidden: User "system:serviceaccount:ceph-csi-rbd:ceph-csi-rbd-provisioner" cannot list resource "nodes" in API group "" at the cluster scope'
   source: https://github.com/ceph/ceph-csi/issues/4800
 - says: 'Failed to pull image "gcr.io/k8s-staging-sig-storage/{sidecar}:'
@@ -5744,7 +5110,6 @@ messages:
   releases: 'ceph-csi >=3.7.0, ceph-csi <3.15.0'
   means: 'ceph-csi 3.7 to 3.14 has no csi-attacher for CephFS, and the CSIDriver object of an older release still asks for one'
   cure: 'Delete the CSIDriver cephfs.csi.ceph.com and install the chart or the manifest csidriver.yaml of the release that runs again, which makes it with attachRequired: false. Then delete the waiting pods. Mounted volumes are not touched.'
-  run: ['kubectl get csidriver cephfs.csi.ceph.com -o yaml']
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : timed out waiting for external-attacher of cephfs.csi.ceph.com CSI driver to attach volume 0001-0024-1'
   source: https://github.com/ceph/ceph-csi/issues/3390
 - says: 'timed out waiting for external-attacher of cephfs.csi.ceph.com CSI driver'
@@ -5753,7 +5118,6 @@ messages:
   releases: 'ceph-csi >=3.7.0, ceph-csi <3.15.0'
   means: 'the object CSIDriver cephfs.csi.ceph.com is missing, so Kubernetes waits for a csi-attacher, which this release of ceph-csi does not have for CephFS'
   cure: 'Apply deploy/cephfs/kubernetes/csidriver.yaml of the release of ceph-csi that runs, then delete the waiting pods.'
-  run: ['kubectl get csidriver']
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : timed out waiting for external-attacher of cephfs.csi.ceph.com CSI driver to attach volume 0001-0024-1'
   source: https://github.com/ceph/ceph-csi/issues/3476
 - says: '"{class}" is invalid: parameters: Forbidden: updates to parameters are forbidden'
@@ -5761,14 +5125,12 @@ messages:
   lasts: true
   means: 'the charts of ceph-csi want to add a secret for attaching to the StorageClass {class} since 3.15.1, and a StorageClass cannot be changed'
   cure: 'Delete the StorageClass {class} and upgrade the chart again, which makes it anew; volumes and claims that exist are not touched. Or set storageClass.create: false in the values and keep the old one.'
-  run: ['kubectl get storageclass {class} -o yaml']
   seen: 'cannot patch "csi-rbd-sc" with kind StorageClass: StorageClass.storage.k8s.io "csi-rbd-sc" is invalid: parameters: Forbidden: updates to parameters are forbidden.'
   source: https://github.com/ceph/ceph-csi/issues/5767
 - says: 'failed to find the namespace where driver "{driver}" is running'
   lasts: true
   means: 'the CSI-Addons controller has no connection to any container csi-addons of {driver}'
   cure: 'Look whether the driver has such containers (deployCsiAddons: true in the Driver; Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "true") and what status.message of their CSIAddonsNodes says. If all are Connected, restart the CSI-Addons controller.'
-  run: ['kubectl get csiaddonsnodes -A -o custom-columns=NS:.metadata.namespace,NAME:.metadata.name,STATE:.status.state,MESSAGE:.status.message', 'kubectl get pods -A | grep csi-addons']
   seen: 'failed to find the namespace where driver "rook-ceph.rbd.csi.ceph.com" is running'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/connection/connection_pool.go
 - says: 'failed to find the namespace where driver "{driver}" is running'
@@ -5777,7 +5139,6 @@ messages:
   releases: 'csi-addons <0.11.0'
   means: 'the pods of {driver} have dots in their names, as the CSI operator makes them, and this release of CSI-Addons does not find them then'
   cure: 'Upgrade the CSI-Addons controller and the containers csi-addons to 0.11 or later (Rook 1.16 has such containers).'
-  run: ['kubectl get csiaddonsnodes -A', 'kubectl get deploy -A -o custom-columns=NAME:.metadata.name,IMAGES:.spec.template.spec.containers[*].image | grep csiaddons']
   seen: 'failed to find the namespace where driver "rook-ceph.rbd.csi.ceph.com" is running'
   source: https://github.com/csi-addons/kubernetes-csi-addons/commit/4371d896
 - says: 'Failed to establish connection with sidecar{...}too many colons in address'
@@ -5785,7 +5146,6 @@ messages:
   releases: 'csi-addons <0.12.0'
   means: 'the pods of this cluster have IPv6 addresses, which the CSI-Addons controller before 0.12 writes wrong'
   cure: 'Upgrade the CSI-Addons controller to 0.12 or later. Volumes are made and mounted all the same; only reclaiming space, mirroring and fencing wait for it.'
-  run: ['kubectl get csiaddonsnodes -A']
   seen: 'Failed to establish connection with sidecar: connection error: desc = "transport: Error while dialing: dial tcp: address fd00:10:244:1::5:9070: too many colons in address"'
   source: https://github.com/csi-addons/kubernetes-csi-addons/commit/57593e1e
 - says: 'odd number of arguments passed as key-value pairs for logging'
@@ -5794,7 +5154,6 @@ messages:
   releases: 'csi-addons <0.13.0'
   means: 'the CSI-Addons controller finds no leading container csi-addons for a ReclaimSpaceJob, and before 0.13 it breaks off when it wants to log that'
   cure: 'Upgrade the CSI-Addons controller to 0.13 or later. Then see why the driver has no leader: its controller pods must run with the container csi-addons.'
-  run: ['kubectl get reclaimspacejobs -A', 'kubectl get csiaddonsnodes -A']
   seen: 'DPANIC odd number of arguments passed as key-value pairs for logging {"controller": "reclaimspacejob", "ignored key": "no leader found for driver"}'
   source: https://github.com/csi-addons/kubernetes-csi-addons/commit/92ba6050
 - says: 'panic: runtime error: index out of range [-1]'
@@ -5803,7 +5162,6 @@ messages:
   releases: 'csi-addons >=0.12.0, csi-addons <0.14.0'
   means: 'a CSIAddonsNode is to be deleted whose pod no longer exists, and this release of the CSI-Addons controller breaks off at that'
   cure: 'Upgrade the CSI-Addons controller to 0.14 or later. Until then find the CSIAddonsNode that has a deletionTimestamp, make sure that its pod is gone, and take the finalizer off it.'
-  run: ['kubectl get csiaddonsnodes -A -o custom-columns=NS:.metadata.namespace,NAME:.metadata.name,DELETED:.metadata.deletionTimestamp,POD:.spec.driver.endpoint']
   seen: 'panic: runtime error: index out of range [-1] [recovered]'
   source: https://github.com/csi-addons/kubernetes-csi-addons/commit/621cfdc3
 - says: 'Failed to resolve endpoint "pod://{endpoint}": failed to get pod'
@@ -5811,7 +5169,6 @@ messages:
   releases: 'csi-addons <0.6.0'
   means: 'the pod of a CSIAddonsNode is gone, and the CSI-Addons controller before 0.6 then cannot delete that object and tries for ever'
   cure: 'Upgrade the CSI-Addons controller to 0.6 or later. Until then take the finalizer off the CSIAddonsNodes whose pod no longer exists.'
-  run: ['kubectl get csiaddonsnodes -A -o custom-columns=NS:.metadata.namespace,NAME:.metadata.name,DELETED:.metadata.deletionTimestamp,POD:.spec.driver.endpoint']
   seen: 'Failed to resolve endpoint "pod://csi-rbdplugin-x2x4z.rook-ceph:9070": failed to get pod rook-ceph/csi-rbdplugin-x2x4z: Pod "csi-rbdplugin-x2x4z" not found'
   source: https://github.com/csi-addons/kubernetes-csi-addons/commit/08d7a490
 - says: 'failed to convert Kubernetes minor version "{minor}" to int'
@@ -5819,7 +5176,6 @@ messages:
   releases: 'csi-addons >=0.4.0, csi-addons <0.9.0'
   means: 'the release number of this Kubernetes cluster has more than digits ({minor}), as with many cloud providers, and CSI-Addons before 0.9 cannot read it, so no space is reclaimed'
   cure: 'Use the containers csi-addons of release 0.9 or later (Rook 1.15 has them). Volumes work all the same.'
-  run: ['kubectl version', 'kubectl get reclaimspacejobs -A']
   seen: 'failed to convert Kubernetes minor version "27+" to int: strconv.Atoi: parsing "27+": invalid syntax'
   source: https://github.com/csi-addons/kubernetes-csi-addons/commit/7cd6bd1d
 - says: 'Failed to make node request: an operation with the given Volume ID'
@@ -5827,14 +5183,12 @@ messages:
   releases: 'csi-addons <=0.14.0'
   means: 'the driver still works on the first try of this job, which takes long for a large volume, and CSI-Addons up to 0.14 uses up all its retries within a second'
   cure: 'Nothing is broken: the first try goes on and frees the space, though the job shows Failed. For the next run raise timeout in the job (spec.jobTemplate.spec.timeout of a ReclaimSpaceCronJob), so that the first try may end.'
-  run: ['kubectl get reclaimspacejobs -A', 'kubectl get reclaimspacecronjobs -A']
   seen: 'Failed to make node request: an operation with the given Volume ID 0001-0009-rook-ceph-0000000000000002-1111 already exists'
   source: https://github.com/csi-addons/kubernetes-csi-addons/commit/8a477ad4
 - says: 'Maximum retry limit reached'
   weak: true
   means: 'a job of CSI-Addons, which reclaims space or changes a key, failed as often as spec.backOffLimit allows'
   cure: 'Read the condition Failed in the status of the job: it has the error of the last try. Repair that and delete the job; a CronJob makes the next one by itself. The volume works all the same.'
-  run: ['kubectl get reclaimspacejobs,encryptionkeyrotationjobs -A -o custom-columns=KIND:.kind,NS:.metadata.namespace,NAME:.metadata.name,ERROR:.status.conditions[*].message']
   seen: 'Maximum retry limit reached'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/reclaimspacejob_controller.go
 - says: 'Time limit reached'
@@ -5842,7 +5196,6 @@ messages:
   weak: true
   means: 'a job of CSI-Addons, which reclaims space or changes a key, did not end within spec.retryDeadlineSeconds'
   cure: 'Read the condition Failed in the status of the job: it has the error of the last try. For very large volumes raise retryDeadlineSeconds (at most 1800) and timeout in the job or its CronJob. The volume works all the same.'
-  run: ['kubectl get reclaimspacejobs,encryptionkeyrotationjobs -A -o custom-columns=KIND:.kind,NS:.metadata.namespace,NAME:.metadata.name,ERROR:.status.conditions[*].message']
   seen: 'Time limit reached'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/reclaimspacejob_controller.go
 - says: 'secret "webhook-server-cert" not found'
@@ -5850,7 +5203,6 @@ messages:
   lasts: true
   means: 'the CSI-Addons controller was installed with its webhooks, whose certificate cert-manager must make, and that has not been done'
   cure: 'Install cert-manager and apply install-all-in-one.yaml of CSI-Addons again. Or use crds.yaml, rbac.yaml and setup-controller.yaml of the release instead, which need no certificate.'
-  run: ['kubectl get certificates,issuers -A']
   seen: 'MountVolume.SetUp failed for volume "cert" : secret "webhook-server-cert" not found'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.7.0/deploy/controller/install-all-in-one.yaml
 - says: 'spec.parameters: Invalid value: {...}parameters cannot be changed'
@@ -5859,7 +5211,6 @@ messages:
   releases: 'csi-addons =0.6.0'
   means: 'the webhook of CSI-Addons 0.6.0 refuses every change of a NetworkFence that leaves its parameters alone, so the node cannot be let in again'
   cure: 'Upgrade the CSI-Addons controller to 0.7 or later. Until then start it with --enable-admission-webhooks=false and delete its ValidatingWebhookConfiguration; then set fenceState to Unfenced.'
-  run: ['kubectl get validatingwebhookconfigurations | grep csi-addons']
   seen: 'NetworkFence.csiaddons.openshift.io "worker-1" is invalid: spec.parameters: Invalid value: map[string]string{"clusterID":"rook-ceph"}: parameters cannot be changed'
   source: https://github.com/csi-addons/kubernetes-csi-addons/commit/5da0cb80
 - says: '0/1 nodes are available: 1 node(s) didn''t match pod anti-affinity rules'
@@ -5868,7 +5219,6 @@ messages:
   releases: 'rook >=1.20'
   means: 'the CSI controller shall run twice, each time on a node of its own, and this cluster has only one node'
   cure: 'Volumes work with the one that runs. To get rid of the waiting pod set spec.controllerPlugin.replicas: 1 in the Driver, or in the values of the chart ceph-csi-drivers if that made it.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io -o custom-columns=NAME:.metadata.name,REPLICAS:.spec.controllerPlugin.replicas']
   seen: '0/1 nodes are available: 1 node(s) didn''t match pod anti-affinity rules.'
   source: https://github.com/ceph/ceph-csi-operator/commit/a1820b3c
 - says: 'ceph-csi-cephfs-{account}" cannot get resource "configmaps"'
@@ -5877,7 +5227,6 @@ messages:
   releases: 'ceph-csi <3.11.0'
   means: 'the chart ceph-csi-cephfs before 3.11 does not let the driver read the settings of the key store, which encrypted volumes need'
   cure: 'Upgrade the chart to 3.11 or later. Until then allow get on configmaps and secrets in the ClusterRole of the ServiceAccount in the message. Waiting volumes are then tried again by themselves.'
-  run: ['kubectl get clusterroles | grep ceph-csi-cephfs']
   seen: 'configmaps "ceph-csi-encryption-kms-config" is forbidden: User "system:serviceaccount:ceph-csi-cephfs:ceph-csi-cephfs-nodeplugin" cannot get resource "configmaps" in API group "" in the namespace "ceph-csi-cephfs"'
   source: https://github.com/ceph/ceph-csi/commit/585325ac4
 - says: 'missing encryption passphrase in secrets'
@@ -5885,7 +5234,7 @@ messages:
   releases: 'ceph-csi =3.8.0'
   means: 'ceph-csi 3.8.0 treats volumes as encrypted although their StorageClass says encrypted: "false", and so asks for a passphrase that nobody set'
   cure: 'Upgrade ceph-csi to 3.8.1 or later: set ROOK_CSI_CEPH_IMAGE to quay.io/cephcsi/cephcsi:v3.8.1, or upgrade Rook. The volume is then mounted by itself, and its data is whole. Only if its StorageClass really says encrypted: "true", add encryptionPassphrase to the Secret of the class instead.'
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,ENCRYPTED:.parameters.encrypted', 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:v3.8.1"}}''']
+  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:v3.8.1"}}''']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = invalid encryption kms configuration: missing encryption passphrase in secrets'
   source: https://github.com/ceph/ceph-csi/issues/3759
 - says: 'possible ms_mode mismatch'
@@ -5900,7 +5249,6 @@ messages:
   lasts: true
   means: 'domainLabel in topologyConstrainedPools of the StorageClass has the whole label {prefix}/{label}, and ceph-csi compares only the part after the slash'
   cure: 'Recreate the StorageClass with domainLabel: {label}, without the prefix, in every entry of topologyConstrainedPools. Its parameters cannot be changed; volumes that exist are not touched, and claims that wait are tried again by themselves.'
-  run: ['kubectl get storageclass -o yaml']
   seen: 'none of the topology constrained pools matched requested topology constraints : pools (&[{PoolName:a DataPoolName: DomainSegments:[{DomainLabel:topology.kubernetes.io/zone DomainValue:fra-dc2}]}]) requested topology ({})'
   source: https://github.com/ceph/ceph-csi/issues/5770
 - says: 'rados: ret=-95, Operation not supported'
@@ -5910,7 +5258,6 @@ messages:
   releases: 'rook >=1.14.0, rook <1.14.2'
   means: 'the chart rook-ceph-cluster of this release swaps the two pools in the StorageClass of an erasure coded pool, and names of images cannot lie in an erasure coded pool'
   cure: 'Upgrade the chart rook-ceph-cluster to 1.14.2 or later, and delete the StorageClass first, since its parameters cannot be changed; volumes are not touched by that. Until then create the StorageClass by hand, with the pool that ends in -metadata in parameter pool, and the erasure coded one in dataPool.'
-  run: ['kubectl get storageclass -o custom-columns=NAME:.metadata.name,POOL:.parameters.pool,DATA:.parameters.dataPool']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = rados: ret=-95, Operation not supported'
   source: https://github.com/rook/rook/commit/a420ffa91
 - says: 'cannot {verb} resource "csiaddonsnodes" in API group "csiaddons.openshift.io"'
@@ -5918,7 +5265,6 @@ messages:
   releases: 'rook <1.16.0'
   means: 'the csi-addons sidecar is newer than this Rook release expects, and its ServiceAccount may only create CSIAddonsNode objects, not {verb} them'
   cure: 'Upgrade Rook to 1.16 or later, whose roles allow it. Until then take the sidecar out of ROOK_CSIADDONS_IMAGE in the ConfigMap rook-ceph-operator-config (csi.csiAddons.tag in the chart rook-ceph), so that Rook uses the one that belongs to it. Volumes work all the time.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o jsonpath=''{.data.ROOK_CSIADDONS_IMAGE}''']
   seen: 'csiaddonsnodes.csiaddons.openshift.io "worker-1-rook-ceph-daemonset-csi-rbdplugin" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-plugin-sa" cannot get resource "csiaddonsnodes" in API group "csiaddons.openshift.io" in the namespace "rook-ceph"'
   source: https://github.com/rook/rook/commit/501e0ea0a
 - says: 'awaiting initial resync due to split brain'
@@ -5926,14 +5272,12 @@ messages:
   releases: 'ceph-csi <3.10.0'
   means: 'both sites wrote to the volume, so this copy is made anew from the other site; this release of ceph-csi does not remember that it asked for that, and may start the copy again at each try'
   cure: 'See with "rbd mirror image status" whether the copy has begun. If so, set spec.autoResync of the VolumeReplication to false and replicationState to secondary until it is done, so that nobody asks again. Upgrade ceph-csi to 3.10 or later (Rook 1.13). Copy data that exists only here before you let it be overwritten.'
-  run: ['kubectl get volumereplications.replication.storage.openshift.io -A -o yaml']
   seen: 'rpc error: code = Unavailable desc = image needs to be recreated: awaiting initial resync due to split brain'
   source: https://github.com/ceph/ceph-csi/commit/e013cfed1
 - says: 'last sync time not found'
   weak: true
   means: 'this volume has not been copied to the other site completely even once, or it is mirrored by journal, for which ceph-csi knows no time'
   cure: 'Wait until the first snapshot has been copied; a large volume takes hours. If it stays, see whether the pool or the image has a schedule for mirror snapshots, and whether the rbd-mirror daemon of the other site runs. Do not fail over to the other site before.'
-  run: ['kubectl get volumereplications.replication.storage.openshift.io -A', 'kubectl get pods -A -l app=rook-ceph-rbd-mirror']
   seen: 'rpc error: code = NotFound desc = failed to get last sync info: no snapshot details: last sync time not found'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/replication.go
 - says: 'mapping key "affinity" already defined'
@@ -5947,7 +5291,7 @@ messages:
   if: ['ConfigMap/rook-ceph-csi-kms-config data']
   means: 'the address of the key management service, {name}, is that of no Service and no host'
   cure: 'Correct the address of this KMS in the ConfigMap rook-ceph-csi-kms-config (vaultAddress or VAULT_ADDR): <service>.<namespace>.svc for one in the cluster. Then restart the CSI provisioner.'
-  run: ['kubectl get services -A | grep -i vault', 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config']
+  run: ['kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config']
   seen: 'invalid encryption kms configuration: failed connecting to Vault: failed to get the authentication token: Put "https://vault.secrets.svc.cluster.local:8200/v1/auth/kubernetes/login": dial tcp: lookup vault.secrets.svc.cluster.local on 10.96.0.10:53: no such host'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/kms/vault.go
 - says: 'occurred while running modprobe args: [rbd]'
@@ -5962,7 +5306,7 @@ messages:
   lasts: true
   means: 'the CephFS volume already has as many snapshots as a folder may have (mds_max_snaps_per_dir, 100 if nothing else is set)'
   cure: 'Delete snapshots that nobody needs, and let the schedule keep fewer. If more are wanted, raise mds_max_snaps_per_dir by small steps; many snapshots make the MDS slower.'
-  run: ['kubectl get volumesnapshots -A --sort-by=.metadata.creationTimestamp', 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config get mds mds_max_snaps_per_dir']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config get mds mds_max_snaps_per_dir']
   seen: 'rpc error: code = Internal desc = rados: ret=-31, Too many links: "error in mkdir /volumes/csi/csi-vol-1/.snap/csi-snap-101"'
   source: https://github.com/ceph/ceph/blob/main/src/common/options/mds.yaml.in
 failures:
@@ -5987,7 +5331,7 @@ failures:
 - step: addons-connection
   says: ['connection refused']
   means: 'nothing listens on the sidecar''s port'
-  cure: look at the log of container csi-addons in that pod
+  cure: bring container csi-addons of that pod to run; if it runs, let it listen on the port that the CSIAddonsNode names
   seen: 'Failed to establish connection with sidecar: dial tcp 10.0.0.3:9070: connect: connection refused'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
 - step: addons-connection
@@ -6000,15 +5344,250 @@ failures:
   says: ['failed to resolve endpoint']
   means: the pod that it names is gone
   cure: delete the CSIAddonsNode; the sidecar of the pod that runs now makes its own
+  run: ['kubectl -n {object_ns} delete csiaddonsnode {object}']
   seen: 'failed to resolve endpoint "pod://csi-rbdplugin-x7k2p.rook-ceph:9070"'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
+- step: volume-call
+  says: ['not found in the list of registered CSI drivers', 'does not contain driver']
+  name: not-registered
+  means: the driver is not registered on the node
+  cure: 'restart the driver''s node plugin on that node, which then registers again; if none runs there, let it tolerate the taints of the node'
+  lacks: [Registered]
+  seen: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers
+  source: https://github.com/rook/rook/issues/12219
+- step: volume-call
+  says: ['is forbidden: User']
+  name: forbidden
+  means: 'the driver''s ServiceAccount lacks a right'
+  cure: 'apply the roles of the installed Rook release again: common.yaml and, from Rook 1.18 on, csi-operator.yaml; with Helm the chart of the operator and, from Rook 1.20 on, ceph-csi-drivers'
+  lacks: []
+  seen: 'failed to mark as attached: volumeattachments.storage.k8s.io "csi-1" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot patch resource "volumeattachments/status" in API group "storage.k8s.io" at the cluster scope'
+  source: https://github.com/rook/rook/issues/6457
+- step: volume-call
+  says: ['error getting secret', 'provided secret is empty', 'missing ID field ''', 'missing key field ''']
+  name: secret
+  means: a Secret that the StorageClass names is missing or incomplete
+  cure: 'recreate the StorageClass with the names and the namespace of Secrets that exist; Rook''s own (rook-csi-*) are written again by a restart of the operator, or by the import of an external cluster'
+  lacks: [Keys]
+  seen: 'failed to provision volume with StorageClass "ceph-block": error getting secret rook-csi-rbd-provisioner in namespace rook-ceph: secrets "rook-csi-rbd-provisioner" not found'
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+- step: volume-call
+  says: ['missing configuration for cluster ID', 'empty monitor list for cluster ID', 'failed to fetch monitor list using clusterID', 'error fetching configuration for cluster ID']
+  name: configuration
+  means: CSI has no monitors for the clusterID of the StorageClass
+  cure: recreate the StorageClass with the namespace of the CephCluster as its clusterID; if it has that already, restart the operator, which writes the monitors for CSI again
+  lacks: [CsiConfig]
+  seen: 'failed to fetch monitor list using clusterID (rook): missing configuration for cluster ID "rook"'
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/csiconfig.go
+- step: volume-call
+  says: ['encryption kms configuration', 'failed connecting to Vault']
+  name: key-service
+  means: CSI cannot get the key of an encrypted volume
+  cure: give encryptionKMSID of the StorageClass an entry in rook-ceph-csi-kms-config; if it has one, correct the address or renew the token there, and unseal the service
+  lacks: [Key]
+  seen: 'invalid encryption kms configuration: failed to get Secret default/storage-encryption-secret: secrets "storage-encryption-secret" not found'
+  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/secretskms.go
+- step: volume-call
+  says: ['rados: ret=-13', 'rados: ret=-1,', 'mount error 13 ']
+  name: denied
+  means: Ceph refuses the key or its capabilities
+  cure: 'renew key and capabilities of the CSI user: a restart of the operator does so for Rook''s own users, a new import for those of an external cluster. A Secret of your own needs the key that `ceph auth get-key` prints'
+  lacks: [Keys, Backend]
+  seen: 'failed to get connection: connecting failed: rados: ret=-13, Permission denied'
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go
+- step: volume-call
+  says: ['Cannot send after transport endpoint shutdown', 'blocklisted']
+  name: fenced
+  means: Ceph has blocklisted the client
+  cure: reboot the node, so that none of its old mounts can write; only then take its address off the blocklist, or set its NetworkFence to Unfenced
+  lacks: [Client]
+  seen: 'rbd: sysfs write failed rbd: map failed: (108) Cannot send after transport endpoint shutdown'
+  source: https://github.com/red-hat-storage/ocs-ci/issues/13690
+- step: volume-call
+  says: ['pool not found', 'error opening pool', 'rados: ret=-2,', 'failed to create subvolume group', 'Error ENOENT']
+  name: backend
+  means: a pool, filesystem or subvolume group does not exist in Ceph
+  cure: recreate the StorageClass with a pool and an fsName that `ceph osd pool ls` and `ceph fs ls` list; if both are right, create the subvolume group with a CephFilesystemSubVolumeGroup
+  lacks: [Backend, Mds]
+  seen: 'pool not found: pool ID(4) not found in Ceph cluster'
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/cephcmds.go
+- step: volume-call
+  says: ['no mds (Metadata Server) is up']
+  name: no-mds
+  means: no MDS is active
+  cure: 'bring an MDS of the filesystem back: the mount succeeds by itself once one is active'
+  lacks: [Mds]
+  seen: 'mount error: no mds (Metadata Server) is up. The cluster might be laggy, or you may not be authorized'
+  source: https://github.com/rook/rook/issues/15223
+- step: volume-call
+  says: ['ret=-28, No space left on device', '(28) No space left on device', 'Errno 28] No space left on device', 'No space left on device (errno)', 'Error ENOSPC']
+  name: full
+  means: there is no space left
+  cure: raise the quota of the pool if it has reached one; otherwise add OSDs or free space
+  lacks: [PoolSpace]
+  seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-28, No space left on device'
+  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+- step: volume-call
+  says: ['is still being used']
+  name: in-use
+  means: the image is still in use elsewhere
+  cure: end the pod that holds the image, on the node that `rbd status <pool>/<image>` names as watcher; if that node is powered off for certain, taint it out-of-service
+  seen: 'rpc error: code = Internal desc = rbd image replicapool/csi-vol-11111111-2222-3333-4444-555555555555 is still being used'
+  source: https://github.com/ceph/ceph-csi/issues/4375
+- step: volume-call
+  says: ['rados: ret=-110', 'mount error 110 ', 'rbd: map failed: (110)']
+  name: unreachable
+  means: monitors or OSDs do not answer
+  cure: check that the node reaches every monitor (3300, 6789) and every OSD (6800-7568), and that the OSDs are up
+  seen: 'failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go
+- step: volume-call
+  says: ['timed out waiting for external-attacher of']
+  name: not-attached
+  means: 'the driver''s csi-attacher does not attach the volume'
+  cure: 'bring the pods of the driver''s controller back to Ready; if they are, restart them, so that another csi-attacher takes the lead'
+  lacks: [Controller, Driver]
+  seen: 'AttachVolume.Attach failed for volume "pvc-1" : timed out waiting for external-attacher of cephfs.csi.ceph.com CSI driver to attach volume 0001-0024-1'
+  source: https://github.com/ceph/ceph-csi/issues/3390
+- step: volume-call
+  says: [DeadlineExceeded, 'an operation with the given Volume ID', 'timed out waiting for']
+  name: hangs
+  means: Ceph does not answer in time
+  cure: 'repair what does not answer: monitors without quorum, inactive PGs, or the network between the plugin and the OSDs. If all is well again and it still hangs, restart the plugin: it keeps the lock of a call that never ended'
+  seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
+  source: https://github.com/ceph/ceph-csi/issues/2104
+- step: file-access
+  says: ['lost+found']
+  name: lost-and-found
+  means: it wants an empty folder, and a new ext4 file system has lost+found at its top
+  cure: 'give the container a folder within the volume (subPath), so that it sees nothing else. Leave lost+found: the file system needs it'
+  lacks: []
+  seen: 'initdb: detail: It contains a lost+found directory, perhaps due to it being a mount point.'
+  source: https://github.com/postgres/postgres/blob/master/src/bin/initdb/initdb.c
+- step: file-access
+  says: ['not empty', 'has files in it']
+  name: not-empty
+  means: it wants an empty folder, and something lies there already
+  cure: 'see what lies in the volume. If it is left from a first start that was cut off, or from another application, give this one a folder of its own within the volume (subPath): nothing has to be deleted'
+  lacks: []
+  seen: 'initdb: error: directory "/var/lib/postgresql/data" exists but is not empty'
+  source: https://github.com/postgres/postgres/blob/master/src/bin/initdb/initdb.c
+- step: file-access
+  says: ['invalid permissions']
+  name: open-to-group
+  means: it refuses files that its group may read, and the kubelet opens them for the fsGroup of the pod at every mount
+  cure: set fsGroupChangePolicy to OnRootMismatch, so that files keep their mode, and set the mode of the data folder back once, with chmod 0700 in an init container. The folder has to be one within the volume, not its top
+  lacks: []
+  seen: 'FATAL:  data directory "/home/postgres/pgdata/pgroot/data" has invalid permissions'
+  source: https://github.com/zalando/postgres-operator/issues/834
+- step: file-access
+  says: ['wrong ownership', 'not owned by']
+  name: other-owner
+  means: the files belong to another user than the one that it runs as
+  cure: let the pod run as the user who owns the files (runAsUser), as it did before. Or give the files to its present user once, with an init container that runs chown -R as root
+  lacks: []
+  seen: 'FATAL:  data directory "/data" has wrong ownership'
+  source: https://github.com/Painted-Fox/docker-postgresql/issues/32
+- step: file-access
+  says: ['no space left on device', 'no free disk space', 'disk is full', 'disk full', 'enospc', 'quota exceeded']
+  name: full
+  means: its volume is full
+  cure: 'make the claim larger: its file system grows with it, if the StorageClass allows that. It can never be made smaller again'
+  lacks: []
+  seen: 'write /cache/index: no space left on device'
+  source: https://github.com/golang/go/blob/master/src/syscall/zerrors_linux_amd64.go
+- step: file-access
+  says: ['read-only file system', 'erofs']
+  name: read-only
+  means: the file system went read-only, as it does after a write that failed
+  cure: 'see that Ceph serves all data again, then delete the pod: a new one gets the volume checked and mounted anew. A restart of the container alone keeps the mount as it is'
+  seen: 'open /data/x: read-only file system'
+  source: https://github.com/golang/go/blob/master/src/syscall/zerrors_linux_amd64.go
+- step: file-access
+  says: ['transport endpoint', 'stale file handle', 'stale nfs file handle', 'socket not connected', 'host is down', 'software caused connection abort']
+  name: cut-off
+  means: 'the mount of its node is dead: Ceph has shut that client out, or the process that served the mount has ended'
+  cure: 'delete the pod and all others on that node that use the volume: a new pod then mounts it anew. A restart of the container alone keeps the dead mount'
+  seen: 'stat /var/lib/kubelet/pods/1111/volumes/kubernetes.io~csi/pvc-1/mount: transport endpoint is not connected'
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/docs/ceph-mount-corruption.md
+- step: file-access
+  says: ['structure needs cleaning', 'input/output error', 'i/o error']
+  name: damaged
+  means: the file system of the volume reports errors
+  cure: 'see first that Ceph serves all data again: an error may be no more than a read that failed. If it stays, stop the application, take a snapshot of the volume, and start it again: the kubelet checks an ext4 file system at the mount. One of type xfs needs xfs_repair'
+  seen: 'open /data/x: structure needs cleaning'
+  source: https://github.com/golang/go/blob/master/src/syscall/zerrors_linux_amd64.go
+- step: file-access
+  says: ['resource temporarily unavailable']
+  name: locked
+  means: another process still holds the lock of its files
+  cure: 'let the old pod end before a new one starts: strategy type Recreate for a Deployment, and one replica for each volume. If no other pod uses the claim, the lock goes with the node that held it'
+  lacks: []
+  seen: 'open /data/lock: resource temporarily unavailable'
+  source: https://github.com/golang/go/blob/master/src/syscall/zerrors_linux_amd64.go
+- step: file-access
+  says: ['permission denied', 'read-only directory', 'operation not permitted', 'accessdenied', 'eacces', 'eperm', 'writable', 'writeable']
+  name: denied
+  means: 'its user may not write there: a new volume belongs to root, and the pod has no fsGroup'
+  cure: 'set fsGroup in the securityContext of the pod template: the kubelet then opens the volume for that group, and all processes of the pod belong to it'
+  lacks: []
+  seen: 'mkdir /data/db: permission denied'
+  source: https://github.com/golang/go/blob/master/src/syscall/zerrors_linux_amd64.go
+- step: file-access
+  says: ['unable to open database file']
+  name: unopened
+  means: 'its user may not write there: a new volume belongs to root, and the pod has no fsGroup'
+  cure: 'set fsGroup in the securityContext of the pod template: the kubelet then opens the volume for that group, and all processes of the pod belong to it'
+  lacks: []
+  seen: unable to open database file
+  source: https://github.com/sqlite/sqlite/blob/master/src/main.c
+- step: file-access
+  says: ['cross-device link', 'exdev']
+  name: other-mount
+  means: it links or moves files from one mount to another, and each claim and each subPath is a mount of its own
+  cure: mount the claim once, without subPath, and let the program use folders within it. Where there are two claims, it has to copy
+  lacks: []
+  seen: 'ln: failed to create hard link ''/usr/myfind'' => ''/usr/bin/find'': Invalid cross-device link'
+  source: https://github.com/NVIDIA/libnvidia-container/issues/9
+- step: file-access
+  says: ['file too large', 'efbig']
+  name: too-large
+  means: 'the file system of the volume allows no file so large: ext4 ends at 16 TiB'
+  cure: 'use several files, or a volume of a StorageClass with csi.storage.k8s.io/fstype: xfs. If the file would be smaller, the limit is the program''s own (ulimit -f)'
+  lacks: []
+  seen: 'write /data/x: file too large'
+  source: https://github.com/golang/go/blob/master/src/syscall/zerrors_linux_amd64.go
+- step: file-access
+  says: ['too many links', 'emlink']
+  name: links
+  means: 'the file system of the volume allows no more links to one file: ext4 ends at 65000'
+  cure: let the program copy such files in place of linking them, or use a volume with xfs
+  lacks: []
+  seen: 'link /data/x /data/y: too many links'
+  source: https://github.com/golang/go/blob/master/src/syscall/zerrors_linux_amd64.go
+- step: file-access
+  says: ['value too large for defined data type', 'value too large for data type', 'eoverflow']
+  name: wide
+  means: CephFS numbers its files with 64 bits, which this 32-bit program cannot read
+  cure: use a 64-bit build of the program, or one that was built for large files. Or add ino32 to kernelMountOptions in a new StorageClass, and move the data to a volume of it
+  lacks: []
+  seen: Unable to stat() directory. Value too large for defined data type (errno=75)
+  source: https://github.com/phusion/passenger/issues/1016
+- step: file-access
+  says: ['alloc{...}operation not supported', 'operation not supported{...}alloc', 'alloc{...}eopnotsupp', 'eopnotsupp{...}alloc']
+  name: unsupported
+  means: it wants to reserve space for a file (fallocate), which CephFS does not offer
+  cure: switch off preallocation in the settings of the program. If it needs it, move its data to a block volume (RBD)
+  lacks: []
+  seen: 'fallocate: fallocate failed: Operation not supported'
+  source: https://github.com/nfs-ganesha/nfs-ganesha/issues/446
 objects:
 # ConfigMaps
 - object: ConfigMap ceph-csi-config
   made_by: the ceph-csi-operator, from the ClientProfiles in its namespace
   needed_by: every CSI pod in the layout of the ceph-csi-operator
   cure: 'Restart the Deployment ceph-csi-controller-manager, which writes it again. If it stays away, no ClientProfile is valid: restart rook-ceph-operator.'
-  run: ['kubectl -n {operator_ns} get clientprofiles.csi.ceph.io', 'kubectl -n {operator_ns} rollout restart deploy/ceph-csi-controller-manager']
+  run: ['kubectl -n {operator_ns} rollout restart deploy/ceph-csi-controller-manager']
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
 - object: ConfigMap rook-ceph-csi-config
   made_by: rook-ceph-operator, up to Rook 1.19
@@ -6025,7 +5604,6 @@ objects:
   made_by: the Helm chart rook-ceph or operator.yaml since Rook 1.20, rook-ceph-operator in 1.18 and 1.19
   needed_by: the ceph-csi-operator, which reads the images of the CSI pods there
   cure: Upgrade the chart rook-ceph, or apply this ConfigMap from operator.yaml of your release.
-  run: ['kubectl -n {operator_ns} get operatorconfigs.csi.ceph.io -o yaml']
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/operator.yaml
 - object: ConfigMap rook-ceph-csi-kms-config
   made_by: 'you: nothing creates it'
@@ -6047,7 +5625,6 @@ objects:
   made_by: the chart of ceph-csi, or you with ceph-conf.yaml of its manifests
   needed_by: every pod of drivers that were installed without Rook, as their /etc/ceph
   cure: 'Apply ceph-conf.yaml of the release of ceph-csi that runs, in the namespace of the drivers. The pods then start by themselves.'
-  run: ['kubectl -n {object_ns} get configmaps']
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/deploy/ceph-conf.yaml
 - object: ConfigMap rook-ceph-csi-mapping-config
   made_by: rook-ceph-operator, up to Rook 1.19
@@ -6139,7 +5716,6 @@ objects:
   made_by: operator-openshift.yaml or the Helm chart
   needed_by: the CSI pods on OpenShift, which need host paths and privileged containers
   cure: Apply operator-openshift.yaml of your release, or install the chart ceph-csi-drivers with openshift turned on; compare its users with the ServiceAccounts of the CSI pods.
-  run: ['kubectl get scc rook-ceph-csi -o yaml']
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/operator-openshift.yaml
 
 # Definitions of custom resources
@@ -6173,7 +5749,6 @@ objects:
   made_by: the Kubernetes distribution, or you from kubernetes-csi/external-snapshotter; Rook does not bring it
   needed_by: the container csi-snapshotter and every VolumeSnapshot
   cure: Apply client/config/crd and deploy/kubernetes/snapshot-controller of kubernetes-csi/external-snapshotter.
-  run: ['kubectl get crd -o name']
   source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-csi-common-issues.md
 - object: 'CustomResourceDefinition volumegroupsnapshot*.groupsnapshot.storage.k8s.io'
   made_by: the Kubernetes distribution, or you from kubernetes-csi/external-snapshotter; Rook does not bring it
@@ -6201,25 +5776,21 @@ objects:
   made_by: the ceph-csi-operator from the Driver of that name; rook-ceph-operator in the classic layout
   needed_by: attaching and mounting RBD volumes
   cure: 'Look whether the Driver exists; if not, install the chart ceph-csi-drivers or apply the Drivers in operator.yaml (Rook 1.19 and earlier: set ROOK_CSI_ENABLE_RBD "true").'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io']
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/driver_controller.go
 - object: 'CSIDriver *.cephfs.csi.ceph.com'
   made_by: the ceph-csi-operator from the Driver of that name; rook-ceph-operator in the classic layout
   needed_by: attaching and mounting CephFS volumes
   cure: 'Look whether the Driver exists; if not, install the chart ceph-csi-drivers or apply the Drivers in operator.yaml (Rook 1.19 and earlier: set ROOK_CSI_ENABLE_CEPHFS "true").'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io']
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/driver_controller.go
 - object: 'CSIDriver *.nfs.csi.ceph.com'
   made_by: the ceph-csi-operator from the Driver of that name; rook-ceph-operator in the classic layout
   needed_by: attaching and mounting NFS volumes; off by default
   cure: 'Apply deploy/examples/csi/nfs/driver.yaml, or set drivers.nfs.enabled: true in the chart ceph-csi-drivers (Rook 1.19 and earlier: ROOK_CSI_ENABLE_NFS "true").'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io']
   source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Ceph-CSI/csi-configuration.md
 - object: 'CSIDriver *.nvmeof.csi.ceph.com'
   made_by: the ceph-csi-operator from the Driver of that name
   needed_by: attaching and mounting NVMe-oF volumes; off by default
   cure: 'Apply deploy/examples/csi/nvmeof/driver.yaml, or set drivers.nvmeof.enabled: true in the chart ceph-csi-drivers.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io']
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml
 - object: OperatorConfig ceph-csi-operator-config
   made_by: the Helm chart ceph-csi-drivers or operator.yaml since Rook 1.20, rook-ceph-operator in 1.18 and 1.19
@@ -6262,7 +5833,6 @@ settings:
 - setting: tolerations
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
   value: 'field spec.nodePlugin.tolerations of the Driver of that name, or spec.driverSpecDefaults.nodePlugin.tolerations of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 - setting: tolerations
@@ -6273,7 +5843,6 @@ settings:
 - setting: affinity
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
   value: 'field spec.nodePlugin.affinity of the Driver of that name, or spec.driverSpecDefaults.nodePlugin.affinity of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 - setting: affinity
@@ -6284,7 +5853,6 @@ settings:
 - setting: priorityClassName
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
   value: 'field spec.nodePlugin.priorityClassName of the Driver of that name, or spec.driverSpecDefaults.nodePlugin.priorityClassName of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 - setting: priorityClassName
@@ -6295,7 +5863,6 @@ settings:
 - setting: hostPath
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
   value: 'field spec.nodePlugin.kubeletDirPath of the Driver of that name, or spec.driverSpecDefaults.nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 - setting: hostPath
@@ -6306,7 +5873,6 @@ settings:
 - setting: resources
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
   value: 'field spec.nodePlugin.resources of the Driver of that name, one entry for each container: plugin, registrar, liveness, addons, logRotator (Helm: the chart ceph-csi-drivers)'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 - setting: resources
@@ -6327,7 +5893,6 @@ settings:
 - setting: args
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
   value: field spec.nodePlugin.containerExtraArgs of the Driver of that name, by name of the container
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 - setting: image
@@ -6343,7 +5908,6 @@ settings:
 - setting: ports
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
   value: field spec.liveness.metricsPort of the Driver of that name
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 
@@ -6351,7 +5915,6 @@ settings:
 - setting: tolerations
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
   value: 'field spec.controllerPlugin.tolerations of the Driver of that name, or spec.driverSpecDefaults.controllerPlugin.tolerations of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 - setting: tolerations
@@ -6372,7 +5935,6 @@ settings:
 - setting: affinity
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
   value: 'field spec.controllerPlugin.affinity of the Driver of that name, or spec.driverSpecDefaults.controllerPlugin.affinity of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 - setting: affinity
@@ -6383,7 +5945,6 @@ settings:
 - setting: priorityClassName
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
   value: 'field spec.controllerPlugin.priorityClassName of the Driver of that name, or spec.driverSpecDefaults.controllerPlugin.priorityClassName of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 - setting: priorityClassName
@@ -6394,7 +5955,6 @@ settings:
 - setting: replicas
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
   value: 'field spec.controllerPlugin.replicas of the Driver of that name, or spec.driverSpecDefaults.controllerPlugin.replicas of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 - setting: replicas
@@ -6405,7 +5965,6 @@ settings:
 - setting: hostNetwork
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
   value: 'field spec.controllerPlugin.hostNetwork of the Driver of that name, or spec.driverSpecDefaults.controllerPlugin.hostNetwork of OperatorConfig ceph-csi-operator-config (Helm: the chart ceph-csi-drivers)'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 - setting: hostNetwork
@@ -6416,7 +5975,6 @@ settings:
 - setting: resources
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
   value: 'field spec.controllerPlugin.resources of the Driver of that name, one entry for each container: plugin, provisioner, attacher, resizer, snapshotter, omapGenerator, addons (Helm: the chart ceph-csi-drivers)'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 - setting: resources
@@ -6437,7 +5995,6 @@ settings:
 - setting: args
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
   value: field spec.controllerPlugin.containerExtraArgs of the Driver of that name, by name of the container
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml']
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 - setting: image
@@ -6627,7 +6184,6 @@ faults:
   explains: [CSI012]
   means: 'CephFS volumes are still attached to nodes although CSI_CEPHFS_ATTACH_REQUIRED is false, as Rook does not hand this setting to the CSI operator'
   cure: 'Upgrade Rook to 1.20, and set spec.attachRequired of the Driver for CephFS to false. Rook 1.19 and earlier take such a change of the Driver back; there only ROOK_USE_CSI_OPERATOR "false" in the ConfigMap rook-ceph-operator-config makes the setting work.'
-  run: ['kubectl get csidriver {operator_ns}.cephfs.csi.ceph.com -o yaml']
   source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
 - fault: csi-rbd-fs-group-policy-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
@@ -6635,7 +6191,6 @@ faults:
   explains: [CSI021]
   means: 'the kubelet still changes the owner of all files in RBD volumes although CSI_RBD_FSGROUPPOLICY says otherwise, as Rook always tells the CSI operator File'
   cure: 'Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for RBD. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly.'
-  run: ['kubectl get csidriver {operator_ns}.rbd.csi.ceph.com -o yaml']
   source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
 - fault: csi-cephfs-fs-group-policy-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
@@ -6643,7 +6198,6 @@ faults:
   explains: [CSI021]
   means: 'the kubelet still changes the owner of all files in CephFS volumes although CSI_CEPHFS_FSGROUPPOLICY says otherwise, as Rook always tells the CSI operator File'
   cure: 'Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for CephFS. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly.'
-  run: ['kubectl get csidriver {operator_ns}.cephfs.csi.ceph.com -o yaml']
   source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
 - fault: csi-cross-namespace-source-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
@@ -6651,7 +6205,6 @@ faults:
   explains: [CSI010]
   means: 'claims cannot be made from sources in other namespaces although CSI_ENABLE_CROSS_NAMESPACE_VOLUME_DATA_SOURCE is true, as Rook does not hand this setting to the CSI operator'
   cure: 'Upgrade Rook to 1.20, and give the provisioner --feature-gates=CrossNamespaceVolumeDataSource=true with spec.controllerPlugin.containerExtraArgs of the Drivers. Until then make the copy in the namespace of its source, or set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config.'
-  run: ['kubectl -n {operator_ns} get drivers.csi.ceph.io -o yaml']
   source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
 - fault: csi-rbd-plugin-tolerations-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
@@ -6675,7 +6228,6 @@ faults:
   explains: [CSI003]
   means: 'the CSI node plugins run on all nodes although CSI_PLUGIN_NODE_AFFINITY names some, as ceph-csi-operator before 0.5.0 leaves the affinity out of their DaemonSets'
   cure: 'Upgrade Rook to 1.19.1 or later, which brings ceph-csi-operator 0.5.0. Until then keep the plugins away from a node with a taint.'
-  run: ['kubectl -n {operator_ns} get daemonset {operator_ns}.rbd.csi.ceph.com-nodeplugin -o wide']
   source: https://github.com/ceph/ceph-csi-operator/commit/d2971b53e656a3465ea50312ca08928e7fb76f2f
 - fault: csi-rbd-plugin-volumes-ignored
   releases: 'rook >=1.16.0, rook <1.18.3'
@@ -6715,7 +6267,7 @@ faults:
   explains: [CSI010, CSI011, CSI020]
   means: 'the CSI drivers ask the monitors at port 6789, which requireMsgr2 has switched off, as Rook before 1.18.5 writes the old port into the CephConnection'
   cure: 'Upgrade Rook to 1.18.5 or later. Until then set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again, and gives them the right port.'
-  run: ['kubectl -n {operator_ns} get cephconnections.csi.ceph.io -o yaml', 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''']
+  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''']
   source: https://github.com/rook/rook/commit/76a7132c56d0beba3696cf6a044f2c96c081c7f1
 - fault: csi-cephfs-mount-options-garbled
   releases: 'rook >=1.16.0, rook <1.18.9'
@@ -6723,7 +6275,7 @@ faults:
   explains: [CSI011]
   means: 'CephFS is mounted with garbled options, as Rook before 1.18.9 cuts kernelMountOptions of the CephCluster off at the second equals sign'
   cure: 'Upgrade Rook to 1.18.9 or later. Until then leave only one option with an equals sign in spec.csi.cephfs.kernelMountOptions of the CephCluster, and keep ms_mode if the network is encrypted.'
-  run: ['kubectl -n {ns} edit cephcluster {cluster}', 'kubectl -n {operator_ns} get clientprofiles.csi.ceph.io {ns} -o yaml']
+  run: ['kubectl -n {ns} edit cephcluster {cluster}']
   source: https://github.com/rook/rook/commit/acf9ad8995be97e45b76f4ff6a6eb87e6aeffa53
 - fault: csi-provisioner-cannot-resolve-kms
   releases: 'rook >=1.18.2, rook <1.19.1'
@@ -6731,7 +6283,6 @@ faults:
   explains: [CSI010]
   means: 'the CSI provisioner cannot resolve the Service of the KMS, as it runs on the host network with the DNS of the node, so no encrypted volume can be made'
   cure: 'Give the KMS by an address that the nodes can resolve. Or upgrade Rook to 1.20, whose ceph-csi-operator 1.0 uses the DNS of the cluster there. If pods reach Ceph without the host network, ROOK_ENFORCE_HOST_NETWORK can go instead.'
-  run: ['kubectl -n {operator_ns} get configmap rook-ceph-csi-kms-config -o yaml', 'kubectl -n {operator_ns} get deployment {operator_ns}.rbd.csi.ceph.com-ctrlplugin -o jsonpath=''{.spec.template.spec.dnsPolicy}''']
   source: https://github.com/ceph/ceph-csi-operator/commit/26a2600ccdcbd34532de0c1427c71ad42b3453c3
 - fault: csi-fuse-mounts-not-restored
   releases: 'rook >=1.16.0, rook <1.18.0'
@@ -6739,7 +6290,6 @@ faults:
   explains: [CSI024]
   means: 'CephFS volumes that ceph-fuse mounts stay broken after a restart of the node plugin, as ceph-csi-operator before 0.3.0 gives it no place to remember them'
   cure: 'Upgrade Rook to 1.18 or later. Until then restart the pods that use such volumes after each restart of the node plugin, or use a StorageClass with the kernel client.'
-  run: ['kubectl get storageclass rook-cephfs -o yaml']
   source: https://github.com/ceph/ceph-csi-operator/commit/c9625fd140e42c7839ecd83ecdda978d69947fcb
 normal:
 - 'unable to get monitor info from DNS SRV with service name: ceph-mon'

@@ -54,9 +54,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let id = class.parameters.get("clusterID");
         id.map_or_else(monitors, |id| *id == cluster.ns || *id == cluster.name)
     };
-    let is_new = |class: &StorageClass| {
-        class.metadata.creation_timestamp.is_some_and(|made| facts.now().duration_since(made) < PATIENCE)
-    };
+    let is_new =
+        |class: &StorageClass| class.metadata.creation_timestamp.is_some_and(|made| facts.now() - PATIENCE < made);
     let suspects = classes.values().filter(|class| pending.contains(class.metadata.name.as_str()));
     let suspects: Vec<&StorageClass> = suspects.copied().filter(|class| is_ours(class) && !is_new(class)).collect();
     if suspects.is_empty() {
@@ -114,11 +113,6 @@ fn of_files<'p>(name: &str, pools: &'p [Pool], filesystems: &FsDump) -> Vec<&'p 
     pools.iter().filter(|pool| ids.contains(&pool.pool)).map(|pool| pool.pool_name.as_str()).collect()
 }
 
-/// ` (replicapool, fast)`, or nothing.
-fn in_brackets(names: &[&str]) -> String {
-    if names.is_empty() { String::new() } else { format!(" ({})", names.join(", ")) }
-}
-
 fn finding(
     backend: &Backend<'_>,
     asked: Option<&(ObjectRef, String)>,
@@ -145,36 +139,28 @@ fn finding(
     } else {
         say!("{} names the filesystem {}, which does not exist in Ceph: its claims stay Pending", object, name)
     };
-    let new_class = if let Some(filesystem) = filesystem {
-        say!(
+    let others = if fitting.is_empty() { String::new() } else { format!(" ({})", fitting.join(", ")) };
+    let new_class = match filesystem {
+        Some(filesystem) => say!(
             "recreate the StorageClass with a data pool of the filesystem {}{}, as its parameters cannot be changed; or add the pool to dataPools of the CephFilesystem, which puts its own name before that of the pool",
             filesystem,
-            in_brackets(&fitting)
-        )
-    } else if is_pool {
-        say!(
+            others
+        ),
+        None if is_pool => say!(
             "make the pool {}, as a CephBlockPool of this name; or recreate the StorageClass with one that exists{}, as its parameters cannot be changed",
             name,
-            in_brackets(&fitting)
-        )
-    } else {
-        say!(
+            others
+        ),
+        None => say!(
             "make the filesystem {}, as a CephFilesystem of this name; or recreate the StorageClass with one that exists{}, as its parameters cannot be changed",
             name,
-            in_brackets(&fitting)
-        )
+            others
+        ),
     };
     let remedy = match asked {
-        Some((resource, _)) => Remedy::guided(say!(
-            "read the status and events of {}: the operator has not made what it asks for",
-            resource
-        ))
-        .command(format!(
-            "kubectl -n {} describe {}.ceph.rook.io {}",
-            resource.namespace,
-            resource.kind.to_lowercase(),
-            resource.name
-        )),
+        Some((resource, _)) => {
+            Remedy::advice(say!("repair what keeps the operator from making what {} asks for", resource))
+        }
         None if fitting.is_empty() => Remedy::proved(new_class)
             .command(format!("kubectl get storageclass {0} -o yaml > {0}.yaml", class.metadata.name)),
         None => fitting.iter().take(3).fold(Remedy::proved(new_class), |remedy, other| {

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use super::Plugin;
 use super::csi_addons_port_conflict::port_key;
 use super::ports::{Listener, Victim};
+use super::{Plugin, Version, about, configure, grouped, patch_driver};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::opr::upgrade;
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::lang::{Listed, listed};
 use crate::objects::kube::{Node, Taint, condition};
@@ -67,23 +68,53 @@ impl Clash<'_> {
 
     /// The provisioners whose CSI-Addons sidecars are part of it, and can be given other ports in the classic layout.
     pub fn provisioners(&self) -> impl Iterator<Item = Plugin<'_>> {
-        let movable = |plugin: &Plugin<'_>| port_key(plugin).is_some();
         let sidecars = self.listeners.iter().filter(|listener| listener.is_csi_addons());
-        sidecars.filter_map(|listener| listener.plugin).filter(movable)
+        sidecars.filter_map(|listener| listener.plugin).filter(|plugin| port_key(plugin).is_some())
     }
 
-    /// Whether nobody is in anybody's way once the provisioners have moved.
+    /// Whether nobody is in anybody's way once the provisioners have moved. Whoever stays alone and lost the port, lost it
+    /// to one that moves, or to what no template shows.
     pub fn ends_without_provisioners(&self) -> bool {
-        let stays = |listener: &&Listener<'_>| {
-            !(listener.is_csi_addons() && listener.plugin.as_ref().is_some_and(|plugin| port_key(plugin).is_some()))
-        };
-        let stay: Vec<&Listener<'_>> = self.listeners.iter().filter(stays).collect();
-        match stay.as_slice() {
-            _ if stay.len() == self.listeners.len() => false,
-            // Whoever stays alone and lost the port, lost it to one that moves, or to what no template shows.
-            [] | [_] => true,
-            [..] => false,
+        let moving = self.provisioners().count();
+        moving > 0 && self.listeners.len() - moving <= 1
+    }
+
+    /// Adds how the controller plugins of the ceph-csi-operator leave the host network, in the releases where that is known.
+    pub fn off_host_network(&self, remedy: Remedy, ns: &str, version: Option<Version>) -> Remedy {
+        const WHEN: &str = "if pods reach monitors and OSDs from the pod network";
+        let off = |plugin: Plugin<'_>| patch_driver(ns, plugin.driver(), r#""controllerPlugin":{"hostNetwork":false}"#);
+        match version {
+            Some(version) if version >= (1, 20, 0) => {
+                self.plugins().filter(Plugin::is_controller).fold(remedy, |remedy, it| remedy.later(WHEN, &off(it)))
+            }
+            Some(version) if version < (1, 18, 3) => {
+                remedy.later(WHEN, &configure(ns, r#""ROOK_ENFORCE_HOST_NETWORK":"false""#))
+            }
+            _ => remedy,
         }
+    }
+
+    /// What ends a clash of metrics ports in the layout of the ceph-csi-operator, where a Driver has one port for both
+    /// its plugins.
+    pub fn without_liveness(&self, ns: &str, version: Option<Version>) -> Remedy {
+        let summary = match version {
+            Some(version) if version >= (1, 20, 0) => say!(
+                "take `liveness` out of the Drivers and the OperatorConfig, or take the controller plugins off the host network: a Driver has one metrics port for both its plugins"
+            ),
+            Some(version) if version >= (1, 18, 3) => say!(
+                "take `liveness` out of the Drivers: Rook v1.18.3 and later does not set it, so what is there was left or set by hand"
+            ),
+            _ => {
+                let remedy = Remedy::proved(say!(
+                    "upgrade Rook to v1.18.3 or later, which no longer sets `liveness` on the Drivers. Until then take the controller plugins off the host network (ROOK_ENFORCE_HOST_NETWORK), but only if pods reach monitors and OSDs from the pod network: this moves every other pod of Rook as well. Do not edit a Driver: Rook overwrites it"
+                ));
+                let remedy = remedy.later("by Rook's upgrade guide, to v1.18.3 or later", &upgrade(ns, "<release>"));
+                return self.off_host_network(remedy, ns, version);
+            }
+        };
+        let drivers: BTreeSet<&str> = self.plugins().map(|plugin| plugin.driver()).collect();
+        let patches = drivers.into_iter().map(|driver| patch_driver(ns, driver, r#""liveness":null"#));
+        patches.fold(Remedy::proved(summary), Remedy::command)
     }
 
     /// `DaemonSet rook-ceph/csi-rbdplugin and Deployment rook-ceph/csi-rbdplugin-provisioner`
@@ -126,10 +157,9 @@ impl Clash<'_> {
             _ => Severity::Warning,
         };
         let objects: Vec<ObjectRef> = self.listeners.iter().map(Listener::object).collect();
-        let (first, rest) = objects.split_first()?;
+
         let pods = self.victims().map(|(listener, victim)| listener.pod_object(victim.row));
-        let finding = Finding::new(severity, first.clone(), self.summary(loss), remedy)
-            .also(rest.iter().cloned())
+        let finding = about(severity, &objects, self.summary(loss), remedy)?
             .also(pods)
             .detail(self.port.to_string())
             .at(self.nodes().into_iter().map(Place::node))
@@ -149,14 +179,8 @@ impl Clash<'_> {
             let nodes = self.victims().map(|(_, victim)| victim.node.clone());
             return nodes.filter(|node| !node.is_empty()).collect();
         }
-        let mut met = BTreeSet::new();
-        let mut seen = BTreeSet::new();
-        for node in self.listeners.iter().flat_map(Listener::nodes) {
-            if !seen.insert(node) {
-                met.insert(node.to_owned());
-            }
-        }
-        met
+        let users = grouped(self.listeners.iter().flat_map(Listener::nodes).map(|node| (node, ())));
+        users.into_iter().filter(|(_, users)| users.len() > 1).map(|(node, _)| node.to_owned()).collect()
     }
 
     /// Names of the drivers whose listeners suffer this loss.
@@ -190,7 +214,7 @@ impl Clash<'_> {
                 "port {} of the host is wanted by {}: container {} cannot bind on {}; volumes still work",
                 port,
                 names,
-                self.crashing(),
+                listed(self.victims().map(|(listener, _)| listener.container).collect::<BTreeSet<_>>()),
                 nodes
             ),
             Loss::Nothing => say!(
@@ -200,11 +224,6 @@ impl Clash<'_> {
                 nodes
             ),
         }
-    }
-
-    fn crashing(&self) -> Listed {
-        let containers: BTreeSet<&str> = self.victims().map(|(listener, _)| listener.container).collect();
-        listed(containers)
     }
 }
 

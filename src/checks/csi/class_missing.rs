@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use super::{ceph_classes, class_with, is_young, name_some};
-use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
+use super::provisioning_failing::claims_named;
+use super::{about, ceph_classes, claim_place, class_with, is_young, name_some, or_advice};
+use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::facts::tables::ClaimRow;
-use crate::facts::{Facts, Gap, Select, Unknown, both};
+use crate::facts::{Facts, Gap, Unknown, both};
 use crate::lang::listed;
 use crate::objects::kube::Claim;
 use crate::say;
@@ -23,9 +24,7 @@ pub(super) fn findings(facts: &Facts<'_>, rows: &[ClaimRow], blind: &mut Vec<Unk
         }
     }
     // The first of each class says whether it waits for a volume that somebody makes by hand.
-    let read = facts.each(missing, |facts, (_, row)| {
-        facts.list::<Claim>(None, Select::field(format!("metadata.name={}", row.name)))
-    })?;
+    let read = facts.each(missing, |facts, (_, row)| claims_named(facts, &row.name))?;
     blind.extend(read.blind);
     // What the operator asks for has its own check.
     let ns = &facts.cluster()?.ns;
@@ -46,7 +45,7 @@ pub(super) fn findings(facts: &Facts<'_>, rows: &[ClaimRow], blind: &mut Vec<Unk
 
 fn finding(class: &str, claims: &[&Claim], count: usize, ceph: &[&str]) -> Option<Finding> {
     let objects: Vec<ObjectRef> = claims.iter().map(|claim| ObjectRef::of::<Claim>(&claim.metadata)).collect();
-    let (first, rest) = objects.split_first()?;
+
     let summary = say!(
         "{} cannot be provisioned: StorageClass {} does not exist",
         name_some(&objects, count.saturating_sub(objects.len())),
@@ -67,14 +66,10 @@ fn finding(class: &str, claims: &[&Claim], count: usize, ceph: &[&str]) -> Optio
         let when = format!("to serve the claims as they are, by a copy of {other}");
         remedy.later(&when, &format!("{} | kubectl create -f -", class_with(other, &copy)))
     });
-    let volumes = objects.iter().map(|object| Place::Volume(format!("{}/{}", object.namespace, object.name)));
-    Some(
-        Finding::warning(first.clone(), summary, remedy.command("kubectl get storageclass"))
-            .also(rest.iter().cloned())
-            .at(volumes.collect::<Vec<_>>())
-            .detail("class-missing")
-            .lacks(Some(&[][..]))
-            .since(claims.iter().filter_map(|claim| claim.metadata.creation_timestamp).min())
-            .evidence([Evidence::field(first, "spec.storageClassName", class)]),
-    )
+    let finding = about(Severity::Warning, &objects, summary, or_advice(remedy))?
+        .at(objects.iter().map(|object| claim_place(&object.namespace, &object.name)))
+        .detail("class-missing")
+        .lacks(Some(&[]))
+        .since(claims.iter().filter_map(|claim| claim.metadata.creation_timestamp).min());
+    Some(finding.evidence([Evidence::field(objects.first()?, "spec.storageClassName", class)]))
 }

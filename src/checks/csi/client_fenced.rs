@@ -1,22 +1,23 @@
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use jiff::SignedDuration;
-
 use super::errors::Cause;
+use super::events::{current, pod_of};
+use super::{grouped, or_advice};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::ceph::ceph_command;
 use crate::facts::tables::NodeRow;
-use crate::facts::{Facts, Gap, Select, both, kinds};
+use crate::facts::{Cluster, Facts, Gap, Select, both, kinds};
 use crate::lang::listed;
 use crate::objects::address::is_masked;
 use crate::objects::ceph::{OsdDump, host};
 use crate::objects::csi_addons::NetworkFence;
-use crate::objects::kube::{Event, Pod};
+use crate::objects::kube::Event;
 use crate::say;
 
-/// The kubelet tries again every two minutes; an older event says nothing of now.
-const CURRENT: SignedDuration = SignedDuration::from_mins(15);
+const FENCES: &str = "networkfences.csiaddons.openshift.io";
+/// Until then an old mount may write what it still holds.
+const REBOOTED: &str = "when the node has rebooted";
 
 check! {
     /// # What it looks at
@@ -56,26 +57,17 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (fences, (nodes, events)) = both(fences, both(facts.nodes(), facts.mount_events()))?;
     let fenced = fences.iter().filter(|fence| fence.spec.fence_state == "Fenced");
     let mut findings: Vec<Finding> = fenced.filter_map(|fence| by_fence(fence, nodes)).collect();
-    let is_current = |event: &&Event| event.last_seen().is_some_and(|seen| facts.now().duration_since(seen) <= CURRENT);
-    let refused = events.iter().filter(is_current).filter(|event| Cause::of(&event.message) == Cause::Fenced);
-    let pods = facts.each(refused, |facts, event| {
-        facts.object::<Pod>(&event.involved_object.namespace, &event.involved_object.name)
-    })?;
-    let mut by_node: BTreeMap<&str, Vec<&Event>> = BTreeMap::new();
-    for (event, pod) in pods.seen {
-        if let Some(pod) = pod.filter(|pod| pod.status.phase == "Pending") {
-            by_node.entry(&pod.spec.node_name).or_default().push(event);
+    let refused = current(facts, events).filter(|event| Cause::of(&event.message) == Cause::Fenced);
+    let pods = facts.each(refused, |facts, event| pod_of(facts, event))?;
+    let waiting = pods.seen.into_iter().filter_map(|(event, pod)| {
+        Some((pod.filter(|pod| pod.status.phase == "Pending")?.spec.node_name.as_str(), event))
+    });
+    for (name, events) in grouped(waiting) {
+        // One finding for each node: the fence that is seen explains its errors too.
+        let is_told = findings.iter().any(|finding| finding.at.contains(&Place::node(name)));
+        if let Some(node) = nodes.iter().find(|node| node.name == name && node.is_ready() && !is_told) {
+            findings.extend(by_error(facts.cluster()?, node, &events, facts.osd_dump()?));
         }
-    }
-    by_node.retain(|name, _| nodes.iter().any(|node| node.name == *name && node.is_ready()));
-    // One finding for each node: the fence that is seen explains its errors too.
-    by_node.retain(|name, _| !findings.iter().any(|finding| finding.at.contains(&Place::node(*name))));
-    if !by_node.is_empty() {
-        let dump = facts.osd_dump()?;
-        findings.extend(by_node.iter().filter_map(|(name, events)| {
-            let node = nodes.iter().find(|node| node.name == *name)?;
-            by_error(node, events, dump)
-        }));
     }
     Ok(Answered::judged(findings).blind(pods.blind))
 }
@@ -93,8 +85,8 @@ fn by_fence(fence: &NetworkFence, nodes: &[NodeRow]) -> Option<Finding> {
         "make sure that {} was rebooted after the fence was set (an old mount may hold data of before), then lift the fence, and delete it once its result is Succeeded",
         names
     ))
-    .command(format!("kubectl patch networkfences.csiaddons.openshift.io {name} --type merge -p '{{\"spec\":{{\"fenceState\":\"Unfenced\"}}}}'"))
-    .command(format!("kubectl get networkfences.csiaddons.openshift.io {name} -o jsonpath='{{.status.result}}'"));
+    .later(REBOOTED, &format!(r#"kubectl patch {FENCES} {name} --type merge -p '{{"spec":{{"fenceState":"Unfenced"}}}}'"#))
+    .later("it has worked when this prints Succeeded", &format!("kubectl get {FENCES} {name} -o jsonpath='{{.status.result}}'"));
     let addresses = held.iter().map(|node| Evidence::field(&ObjectRef::node(&node.name), "InternalIP", &node.address));
     let finding = Finding::critical(object.clone(), summary, remedy)
         .also(held.iter().map(|node| ObjectRef::node(&node.name)))
@@ -108,7 +100,7 @@ fn by_fence(fence: &NetworkFence, nodes: &[NodeRow]) -> Option<Finding> {
     (!held.is_empty()).then_some(finding)
 }
 
-fn by_error(node: &NodeRow, events: &[&Event], dump: &OsdDump) -> Option<Finding> {
+fn by_error(cluster: &Cluster, node: &NodeRow, events: &[&Event], dump: &OsdDump) -> Option<Finding> {
     let newest = events.iter().max_by_key(|event| event.last_seen())?;
     let name = &node.name;
     let whole = |entry: &str| entry.ends_with(":0/0") && host(entry) == node.address && !is_masked(&node.address);
@@ -120,13 +112,10 @@ fn by_error(node: &NodeRow, events: &[&Event], dump: &OsdDump) -> Option<Finding
     let remedy = Remedy::proved(say!(
         "find out who fenced {} and why. Remove its blocklist entry only if the node was rebooted since: an old mount may hold old data. If no entry covers the whole node, a reboot is enough: its clients get new identities",
         name
-    ))
-    .command("ceph osd blocklist ls");
-    let remedy = match (&range, single) {
-        (Some(range), _) => remedy.command(format!("ceph osd blocklist range rm {range}")),
-        (None, Some(entry)) => remedy.command(format!("ceph osd blocklist rm {entry}")),
-        (None, None) => remedy,
-    };
+    ));
+    let lift = range.as_ref().map(|range| format!("range rm {range}")).or(single.map(|entry| format!("rm {entry}")));
+    let lift = lift.map(|words| ceph_command(cluster, &format!("osd blocklist {words}")));
+    let remedy = or_advice(lift.iter().fold(remedy, |remedy, lift| remedy.later(REBOOTED, lift)));
     let entry = range.as_ref().or(single).map(|entry| Evidence::ceph("osd dump", format!("blocklist: {entry}")));
     Some(
         Finding::critical(ObjectRef::node(name), summary, remedy)

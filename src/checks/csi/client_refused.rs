@@ -1,16 +1,15 @@
-use std::collections::{BTreeMap, BTreeSet};
-
 use jiff::{SignedDuration, Timestamp};
 
-use super::failing_apps::{failed_jobs, last_failed, last_run, restarting, unless_blind};
-use super::name_some;
+use super::failing_apps::{failing, last_run, unless_blind};
+use super::{grouped, name_some, optional};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::ceph::ceph_command;
 use crate::checks::known::{cure_by, named_by, running};
+use crate::checks::mon::ENDPOINTS;
 use crate::facts::{Facts, Gap, LogLine, Settled, Unknown, both};
 use crate::knowledge;
-use crate::objects::kube::{ContainerStatus, Pod};
+use crate::objects::kube::{ConfigMap, ContainerStatus, Pod};
 use crate::say;
 use crate::shell::quoted;
 
@@ -53,25 +52,16 @@ struct Client<'s> {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let (restarting, jobs) = both(restarting(facts), failed_jobs(facts))?;
-    let given_up = jobs.seen.iter().filter_map(|(about, pods)| {
-        let (last, mut well) = last_failed(&about.name, pods)?;
-        let is_over =
-            well.any(|pod| pod.containers().map(|(it, _)| &it.image).eq(last.containers().map(|(it, _)| &it.image)));
-        (!is_over).then_some((last.metadata.namespace.as_str(), last.metadata.name.as_str()))
-    });
-    let pods: BTreeSet<(&str, &str)> = restarting.into_iter().chain(given_up).collect();
+    let images = |pod: &Pod| pod.containers().map(|(it, _)| it.image.clone()).collect::<Vec<_>>();
+    let (pods, unseen) = failing(facts, |one, other| images(one) == images(other))?;
     let clients = facts.each(pods, |facts, (ns, name)| match facts.object::<Pod>(ns, name)? {
         Some(pod) if is_client(pod) => client(facts, pod),
         _ => Ok(None),
     })?;
-    let mut groups: BTreeMap<_, Vec<Client<'_>>> = BTreeMap::new();
-    for client in clients.seen.into_iter().filter_map(|(_, client)| client) {
-        let pod = client.pod;
-        groups.entry((pod.metadata.namespace.as_str(), pod.workload())).or_default().push(client);
-    }
+    let failed = clients.seen.into_iter().filter_map(|(_, client)| client);
+    let groups = grouped(failed.map(|it| ((it.pod.metadata.namespace.as_str(), it.pod.workload()), it)));
     let findings = facts.each(groups.into_values(), |facts, group| finding(facts, group))?;
-    let blind = [clients.blind, jobs.blind, findings.blind].into_iter().flatten();
+    let blind = [clients.blind, unseen, findings.blind].into_iter().flatten();
     Ok(Answered::judged(findings.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(blind))
 }
 
@@ -154,7 +144,7 @@ fn is_rooks_own(entity: &str) -> bool {
 fn finding(facts: &Facts<'_>, group: &[Client<'_>]) -> Result<Option<Finding>, Gap> {
     let Some(client) = group.first() else { return Ok(None) };
     let objects: Vec<ObjectRef> = group.iter().map(|client| ObjectRef::pod(client.pod)).collect();
-    let Some((first, others)) = objects.split_first() else { return Ok(None) };
+    let first = &ObjectRef::pod(client.pod);
     let (versions, refusals) = both(running(facts), refusals(facts, client))?;
     let cluster = facts.cluster()?;
     let ns = &cluster.ns;
@@ -166,6 +156,7 @@ fn finding(facts: &Facts<'_>, group: &[Client<'_>]) -> Result<Option<Finding>, G
         return unless_blind(vec![unknown.clone()]);
     }
     let names = name_some(&objects, 0);
+    let mut monitors = None;
     let (summary, remedy, lacks) = match known {
         Some(meaning) => {
             let mut words = named_by(facts, first);
@@ -182,8 +173,11 @@ fn finding(facts: &Facts<'_>, group: &[Client<'_>]) -> Result<Option<Finding>, G
                 "if the quoted line says Permission denied, give the program the key that Ceph has for its user; if Operation not permitted, give that user the rights that it lacks; if it times out, give the program the present addresses of the monitors"
             ))
             .later("for its key and rights", &ceph(format!("auth get {user}")))
-            .later("with all rights that it has and needs, as these replace them", &ceph(format!("auth caps {user} mon '<rights>' osd '<rights>'")))
-            .command(format!("kubectl -n {ns} get configmap rook-ceph-mon-endpoints -o jsonpath='{{.data.data}}'"));
+            .later("with all rights that it has and needs, as these replace them", &ceph(format!("auth caps {user} mon '<rights>' osd '<rights>'")));
+            let endpoints = optional(facts.object::<ConfigMap>(ns, ENDPOINTS))?.flatten();
+            monitors = endpoints.and_then(|map| {
+                Some(Evidence::field(&ObjectRef::of::<ConfigMap>(&map.metadata), "data.data", map.data.get("data")?))
+            });
             (say!("{} talks to Ceph itself, and fails", names), remedy, None)
         }
     };
@@ -196,16 +190,13 @@ fn finding(facts: &Facts<'_>, group: &[Client<'_>]) -> Result<Option<Finding>, G
         let metadata = &client.pod.metadata;
         Evidence::log(&metadata.namespace, &metadata.name, &client.status.name, line)
     });
-    Ok(Some(
-        Finding::critical(first.clone(), summary, remedy)
-            .also(others.iter().cloned())
-            .at(group.iter().map(|client| Place::node(&client.pod.spec.node_name)))
-            .lacks(lacks)
-            .since(group.iter().filter_map(|client| client.status.terminated()?.finished_at).min())
-            .evidence(refusals.iter().take(2).map(|(pod, line)| Evidence::log(ns, pod, "mon", line)))
-            .evidence(said)
-            .evidence(image),
-    ))
+    let finding = Finding::critical(first.clone(), summary, remedy)
+        .also(objects.into_iter().skip(1))
+        .at(group.iter().map(|client| Place::node(&client.pod.spec.node_name)))
+        .lacks(lacks)
+        .since(group.iter().filter_map(|client| client.status.terminated()?.finished_at).min())
+        .evidence(refusals.iter().take(2).map(|(pod, line)| Evidence::log(ns, pod, "mon", line)));
+    Ok(Some(finding.evidence(said.chain(image).chain(monitors))))
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
-use super::{Plugin, ceph_classes, class_objects, driver_object, own_config, plugins};
+use super::{Plugin, about, ceph_classes, class_objects, driver_object, grouped, own_config, plugins};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::facts::{Facts, Gap, both, kinds, masked};
@@ -114,7 +114,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let object = ObjectRef::new(kinds::CONFIG_MAP, &cluster.operator_ns, layout.config);
     let entries = match entries(config, layout.key) {
         Ok(entries) => entries,
-        Err(why) => return Ok(Answered::judged(vec![unusable(object, &layout, config, &why)])),
+        Err(why) => {
+            let remedy = rewrite(&cluster.operator_ns, &layout, config);
+            return Ok(Answered::judged(vec![unusable(object, layout.key, config, &why, remedy)]));
+        }
     };
     let served = classes.values().copied();
     let served = served.filter(|class| plugins.iter().any(|plugin| plugin.driver() == class.provisioner));
@@ -126,8 +129,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let stale = own.stale(&endpoints);
         if !stale.is_empty() || own.monitors.is_empty() {
             let writer = writer(facts, &layout, &own.id, &stale)?;
-            let ids = served.iter().filter(|class| class.parameters.get("clusterID") == Some(&own.id)).copied();
-            let touched: Vec<&StorageClass> = ids.collect();
+            let touched = served.iter().copied().filter(|class| class.parameters.get("clusterID") == Some(&own.id));
             findings
                 .push(stale_monitors(&object, &layout, own, &stale, &endpoints, writer).also(class_objects(touched)));
         }
@@ -151,34 +153,38 @@ pub(crate) fn can_be_rewritten(config: Option<&ConfigMap>, key: &str) -> bool {
     })
 }
 
-fn unusable(object: ObjectRef, layout: &Layout, config: Option<&ConfigMap>, why: &Text) -> Finding {
+pub(super) fn unusable(
+    object: ObjectRef,
+    key: &str,
+    config: Option<&ConfigMap>,
+    why: &Text,
+    remedy: Remedy,
+) -> Finding {
     let summary = say!(
         "the drivers' configuration {} is unusable: a CSI pod that starts now hangs or refuses every volume",
         object
     );
-    let ns = &object.namespace;
-    let remedy = if can_be_rewritten(config, layout.key) {
-        restart(Remedy::guided(say!("restart {}, which then writes it again", layout.writer)), ns, layout.writer).auto()
-    } else {
-        let remedy = Remedy::guided(say!(
-            "correct {} by hand and keep every entry in it, then restart {}: it only adds its own entries, and stops at text that it cannot read",
-            layout.key,
-            layout.writer
-        ));
-        let file = format!("kubectl -n {ns} get configmap {} -o yaml", layout.config);
-        restart(
-            remedy.command(file).command(format!("kubectl -n {ns} edit configmap {}", layout.config)),
-            ns,
-            layout.writer,
-        )
-    };
-    let evidence = Evidence::field(&object, format!("data.{}", layout.key), why.english());
+    let evidence = [Evidence::field(&object, format!("data.{key}"), why.english())];
     match config {
         // Pods that run keep what they mounted before it went; one that waits for it is a finding of its own.
-        None => Finding::warning(object, summary, remedy).denies(State::Existence),
-        Some(_) => Finding::critical(object, summary, remedy),
+        None => Finding::warning(object, summary, remedy).denies(State::Existence).evidence(evidence),
+        Some(_) => Finding::critical(object, summary, remedy).evidence(evidence),
     }
-    .evidence([evidence])
+}
+
+fn rewrite(ns: &str, layout: &Layout, config: Option<&ConfigMap>) -> Remedy {
+    let Layout { config: name, key, writer } = *layout;
+    if can_be_rewritten(config, key) {
+        return restart(Remedy::guided(say!("restart {}, which then writes it again", writer)), ns, writer).auto();
+    }
+    let remedy = Remedy::guided(say!(
+        "correct {} by hand and keep every entry in it, then restart {}: it only adds its own entries, and stops at text that it cannot read",
+        key,
+        writer
+    ))
+    .command(format!("kubectl -n {ns} get configmap {name} -o yaml > {name}.yaml"))
+    .command(format!("kubectl -n {ns} edit configmap {name}"));
+    restart(remedy, ns, writer)
 }
 
 /// Who is late: where Rook's CephConnection already has the right monitors, the ceph-csi-operator.
@@ -233,22 +239,15 @@ fn without_entry(
     served: &[&StorageClass],
     own: &str,
 ) -> Vec<Finding> {
-    let mut by_id: BTreeMap<&str, Vec<&StorageClass>> = BTreeMap::new();
-    for class in served {
-        let id = class.parameters.get("clusterID").map_or("", String::as_str);
-        if !id.is_empty() && entries.iter().all(|entry| entry.id != id) {
-            by_id.entry(id).or_default().push(class);
-        }
-    }
     let known = match entries {
         [] => say!("none"),
         entries => say!("{}", listed(entries.iter().map(|entry| &entry.id))),
     };
-    let finding = |(id, classes): (&str, Vec<&StorageClass>)| {
-        let objects = class_objects(classes.iter().copied());
-        let (first, rest) = objects.split_first()?;
-        let summary =
-            say!("{} has clusterID {}, which CSI has no configuration for (known: {})", listed(&objects), id, known);
+    let unknown =
+        by_id(served.iter().copied()).into_iter().filter(|(id, _)| entries.iter().all(|entry| entry.id != *id));
+    let findings = unknown.filter_map(|(id, classes)| {
+        let names = listed(class_objects(classes.iter().copied()));
+        let summary = say!("{} has clusterID {}, which CSI has no configuration for (known: {})", names, id, known);
         let advice = match entries {
             [only] => say!(
                 "recreate the StorageClass with clusterID {}, the only one that CSI knows: its parameters cannot be changed; if {} is right, restart the operator, which configures it",
@@ -260,22 +259,27 @@ fn without_entry(
                 id
             ),
         };
-        let remedy = Remedy::guided(advice)
-            .command(format!("kubectl get {} -o yaml", first.kind.to_lowercase() + "/" + &first.name));
-        let remedy = restart(remedy, &object.namespace, CLASSIC.writer);
+        let remedy = restart(Remedy::guided(advice), &object.namespace, CLASSIC.writer);
         // Of other entries nobody knows who would write them.
         let remedy = if id == own { remedy.auto() } else { remedy };
-        let finding = Finding::warning(first.clone(), summary, remedy)
-            .also(rest.iter().cloned())
-            .also(classes.first().map(|class| driver_object(&class.provisioner)))
-            .detail(id)
-            .evidence([
-                Evidence::field(first, "parameters.clusterID", id),
-                Evidence::field(object, format!("data.{}", layout.key), format!("clusterIDs: {}", known.english())),
-            ]);
-        Some(finding)
-    };
-    by_id.into_iter().filter_map(finding).collect()
+        let seen = Evidence::field(object, format!("data.{}", layout.key), format!("clusterIDs: {}", known.english()));
+        Some(of_id(id, &classes, summary, remedy)?.evidence([seen]))
+    });
+    findings.collect()
+}
+
+/// The classes that name a clusterID, by that.
+pub(super) fn by_id<'c>(classes: impl Iterator<Item = &'c StorageClass>) -> BTreeMap<&'c str, Vec<&'c StorageClass>> {
+    let id = |class: &'c StorageClass| class.parameters.get("clusterID").filter(|id| !id.is_empty());
+    grouped(classes.filter_map(|class| Some((id(class)?.as_str(), class))))
+}
+
+/// The finding about the classes of a clusterID that leads to no monitors.
+pub(super) fn of_id(id: &str, classes: &[&StorageClass], summary: Text, remedy: Remedy) -> Option<Finding> {
+    let objects = class_objects(classes.iter().copied());
+    let finding = about(Severity::Warning, &objects, summary, remedy)?.detail(id);
+    let named = Evidence::field(objects.first()?, "parameters.clusterID", id);
+    Some(finding.also([driver_object(&classes.first()?.provisioner)]).evidence([named]))
 }
 
 fn restart(remedy: Remedy, ns: &str, writer: &str) -> Remedy {

@@ -1,11 +1,14 @@
 use std::collections::BTreeSet;
 
-use super::{Plugin, driver_object, is_auxiliary, may_pass, not_ready, not_ready_since, plugins, refused_pods};
+use super::{
+    Plugin, driver_object, is_auxiliary, is_lost, may_pass, not_ready, not_ready_since, or_advice, plugins,
+    refused_pods,
+};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, Settled, both};
-use crate::lang::{Listed, listed};
+use crate::lang::listed;
 use crate::objects::kube::{Lease, Pod};
 use crate::say;
 
@@ -47,16 +50,17 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut blind = Vec::new();
     for controller in short {
         let of_it: Vec<&PodRow> = rows.iter().filter(|row| controller.owns(row)).collect();
-        let bad: Vec<&PodRow> = of_it.iter().copied().filter(|row| !row.is_well() || is_lost(row, nodes)).collect();
+        let bad: Vec<&PodRow> =
+            of_it.iter().copied().filter(|row| !row.is_well() || is_lost(nodes, &row.node)).collect();
         let pods = facts.each(bad.clone(), |facts, row| facts.pod(&controller.metadata.namespace, &row.name))?;
         // The pods may be read a moment after the Deployment, and be well by then.
         let lacks_pods = bad.is_empty() && (of_it.is_empty() || of_it.len() < controller.wanted.max(0) as usize);
-        let lasts = lacks_pods || pods.seen.iter().any(|(_, pod)| !may_pass(facts, pod));
+
         let crashing: Vec<(&PodRow, &Pod)> =
             pods.seen.iter().copied().filter(|(_, pod)| !may_pass(facts, pod)).collect();
         if let Some(refused) = refused_pods::finding(facts, controller, &crashing)? {
             findings.push(refused.also([driver_object(controller.driver())]));
-        } else if lasts {
+        } else if lacks_pods || !crashing.is_empty() {
             let finding = finding(controller, of_it.len() - bad.len(), &bad, &pods.seen, nodes);
             findings.push(finding.evidence(leader(facts, controller)?));
         }
@@ -76,15 +80,10 @@ fn leader(facts: &Facts<'_>, controller: &Plugin<'_>) -> Result<Option<Evidence>
     Ok(Some(field.at(lease.spec.renew_time)))
 }
 
-/// The row of a pod on a lost node still says Running.
-fn is_lost(row: &PodRow, nodes: &[NodeRow]) -> bool {
-    nodes.iter().any(|node| node.name == row.node && !node.is_ready())
-}
-
 /// Whether only such containers are not ready as volumes do not need.
 fn works(row: &PodRow, pod: &Pod, nodes: &[NodeRow]) -> bool {
     let idle = not_ready(pod);
-    let placed = row.placed && row.status != "Terminating" && !is_lost(row, nodes);
+    let placed = row.placed && row.status != "Terminating" && !is_lost(nodes, &row.node);
     placed && idle.iter().all(|(container, _)| is_auxiliary(&container.name))
 }
 
@@ -98,50 +97,35 @@ fn finding(
     let ns = &controller.metadata.namespace;
     let limping: Vec<&Pod> = seen.iter().filter(|(row, pod)| works(row, pod, nodes)).map(|(_, pod)| *pod).collect();
     let (ready, wanted, driver) = (controller.ready, controller.wanted, controller.driver());
-    let (severity, summary) = match (well, limping.len()) {
-        (0, 0) => (
-            Severity::Critical,
-            say!(
-                "no controller of {} serves ({} of {} pods ready): no volume is created, deleted, resized or attached",
-                driver,
-                ready,
-                wanted
-            ),
+    let idle: BTreeSet<&str> = limping.iter().flat_map(|pod| not_ready(pod)).map(|(it, _)| it.name.as_str()).collect();
+    let summary = match (well, limping.len()) {
+        (0, 0) => say!(
+            "no controller of {} serves ({} of {} pods ready): no volume is created, deleted, resized or attached",
+            driver,
+            ready,
+            wanted
         ),
-        (_, 0) => (
-            Severity::Warning,
-            say!("{} of {} controller pods of {} are ready: no standby is left", ready, wanted, driver),
-        ),
-        _ => (
-            Severity::Warning,
-            say!(
-                "{} of {} controller pods of {} are ready: container {} is not; volumes still work",
-                ready,
-                wanted,
-                driver,
-                idle_names(&limping)
-            ),
+        (_, 0) => say!("{} of {} controller pods of {} are ready: no standby is left", ready, wanted, driver),
+        _ => say!(
+            "{} of {} controller pods of {} are ready: container {} is not; volumes still work",
+            ready,
+            wanted,
+            driver,
+            listed(idle)
         ),
     };
-    let remedy = Remedy::open(say!("see why its pods are not ready; the driver works again once one of them is"));
-    let remedy = match bad.first() {
-        Some(row) => remedy.command(format!("kubectl -n {ns} describe pod {}", row.name)),
-        None => remedy.command(format!("kubectl -n {ns} describe deployment {}", controller.metadata.name)),
-    };
+    let severity = if well + limping.len() == 0 { Severity::Critical } else { Severity::Warning };
+    let remedy = or_advice(Remedy::open(say!(
+        "repair what keeps its pods from being ready; the driver works again once one of them is"
+    )));
     // A driver that nobody serves is what a waiting claim shares with this finding.
     let unserved = (severity == Severity::Critical).then(|| driver_object(driver));
-    let placed = bad.iter().filter(|row| !row.node.is_empty());
+
     Finding::new(severity, controller.object(), summary, remedy)
         .also(unserved)
         .also(bad.iter().map(|row| controller.pod_object(row)))
-        .at(placed.map(|row| Place::node(&row.node)))
+        .at(bad.iter().map(|row| Place::node(&row.node)))
         .since(seen.iter().filter_map(|(_, pod)| not_ready_since(pod)).min())
         .evidence([Evidence::field(&controller.object(), "status", format!("{ready} of {wanted} ready"))])
         .evidence(bad.iter().take(4).map(|row| Evidence::pod_row(row, ns)))
-}
-
-fn idle_names(pods: &[&Pod]) -> Listed {
-    let names: BTreeSet<&str> =
-        pods.iter().flat_map(|pod| not_ready(pod)).map(|(container, _)| container.name.as_str()).collect();
-    listed(names)
 }

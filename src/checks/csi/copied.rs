@@ -48,18 +48,14 @@ pub(super) fn explain(
     let Some(wanted) = class.parameters.get("fsName") else { return Ok(finding) };
     let Some(source) = source(facts, claim)? else { return Ok(finding) };
     let volume = facts.object::<PersistentVolume>("", &source.spec.volume_name)?;
-    let Some(has) = volume.and_then(|volume| volume.spec.csi.volume_attributes.get("fsName")) else {
-        return Ok(finding);
-    };
-    if has == wanted {
-        return Ok(finding);
-    }
+    let has = volume.and_then(|volume| volume.spec.csi.volume_attributes.get("fsName"));
+    let Some(has) = has.filter(|has| *has != wanted) else { return Ok(finding) };
     let object = ObjectRef::of::<Claim>(&claim.metadata);
-    let (from, other) = (&source.metadata.name, &source.spec.storage_class_name);
+    let other = &source.spec.storage_class_name;
     let summary = say!(
         "{} cannot be made as a copy of {}: that one lies on the filesystem {}, and the StorageClass {} makes volumes on another one, {}",
         object,
-        from,
+        source.metadata.name,
         has,
         class.metadata.name,
         wanted
@@ -72,10 +68,6 @@ pub(super) fn explain(
         "kubectl -n {ns} patch pvc {name} --type merge -p {} --dry-run=client -o yaml | kubectl replace --force -f -",
         quoted(&json!({"metadata": {"annotations": null}, "spec": {"storageClassName": other}}).to_string())
     ));
-    let told = Evidence::field(
-        &object,
-        "spec.dataSource",
-        format!("{} {}", claim.spec.data_source.kind, claim.spec.data_source.name),
-    );
+    let told = Evidence::field(&object, "spec.dataSource", format!("{} {}", from.kind, from.name));
     Ok(Finding { summary, remedy, ..finding }.evidence([told]).lacks(Some(&[])))
 }

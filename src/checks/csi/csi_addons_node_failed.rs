@@ -1,13 +1,15 @@
 use std::collections::BTreeMap;
 
-use super::unregistered::{is_settled, missing, unregistered};
-use super::{Plugin, is_young, plugins};
+use super::{Plugin, about, is_young, optional, or_advice, plugins};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::known::{cure_of, named_by};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both};
 use crate::knowledge::Step;
+use crate::lang::listed;
 use crate::objects::csi_addons::CsiAddonsNode;
+use crate::objects::kube::Pod;
 use crate::say;
 
 check! {
@@ -33,7 +35,7 @@ check! {
     /// kubernetes-csi-addons: docs/csiaddonsnode.md, internal/controller/csiaddons/csiaddonsnode_controller.go,
     /// internal/kubernetes/token/grpc.go.
     "CSI014" "csi-addons-node-failed" Csi,
-    needs: [Discovery, CsiDeployments, DaemonSets, CsiPods, Objects, Operators],
+    needs: [Discovery, CsiDeployments, DaemonSets, CsiPods, Objects, Logs, Operators],
     breaks: Addons,
 }
 
@@ -41,80 +43,107 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = facts.cluster()?.operator_ns.as_str();
     let nodes = facts.list::<CsiAddonsNode>(Some(ns), Select::all());
     let (nodes, (plugins, rows)) = both(nodes, both(plugins(facts), facts.csi_pods()))?;
-    let mut groups: BTreeMap<String, Vec<&CsiAddonsNode>> = BTreeMap::new();
+    let mut groups: BTreeMap<_, Vec<&CsiAddonsNode>> = BTreeMap::new();
     let mut untouched = Vec::new();
     for node in nodes.iter().filter(|node| node.metadata.deletion_timestamp.is_none()) {
         let row = node.pod().and_then(|pod| rows.iter().find(|row| row.name == pod));
         match node.status.state.as_str() {
             // The first tries may well come before the sidecar listens.
             "Failed" | "Retrying" if !row.is_some_and(PodRow::is_new) => {
-                groups.entry(decode(&node.status.message).0.english()).or_default().push(node);
+                let failure = Step::AddonsConnection.failure(&node.status.message);
+                groups.entry(failure.map(|it| it.why().english())).or_default().push(node);
             }
             "" if !is_young(facts, node.metadata.creation_timestamp) => untouched.push(node),
             _ => {}
         }
     }
-    let mut findings: Vec<Finding> = groups.values().filter_map(|nodes| failed(nodes, &plugins, rows)).collect();
+    let mut findings: Vec<Finding> = groups.values().filter_map(|nodes| failed(facts, nodes, &plugins, rows)).collect();
     findings.extend(ignored(&untouched));
-    let lacking = unregistered(nodes, &plugins, rows);
-    let mut opened = facts.each(lacking, |facts, (_, row)| facts.pod(ns, &row.name))?;
-    opened.seen.retain(|(_, pod)| is_settled(facts, pod));
-    let lacking: Vec<_> = opened.seen.iter().map(|(lacking, _)| *lacking).collect();
-    findings.extend(missing(ns, &lacking));
+    let opened = facts.each(unregistered(nodes, &plugins, rows), |facts, (_, row)| facts.pod(ns, &row.name))?;
+    // Ready for so long that its sidecar should have registered.
+    let is_settled = |pod: &Pod| pod.is_ready() && !is_young(facts, pod.ready_since());
+    let lacking: Vec<_> = opened.seen.iter().filter(|(_, pod)| is_settled(pod)).map(|(lacking, _)| *lacking).collect();
+    findings.extend(missing(facts, &lacking)?);
     Ok(Answered::judged(findings).blind(opened.blind))
 }
 
-fn decode(message: &str) -> (Text, Text) {
-    match Step::AddonsConnection.failure(message) {
-        Some(failure) => (failure.why(), failure.cure()),
-        None => (say!("its status has the error"), say!("read the log of csi-addons-controller-manager")),
-    }
+fn objects(nodes: &[&CsiAddonsNode]) -> Vec<ObjectRef> {
+    nodes.iter().map(|node| ObjectRef::of::<CsiAddonsNode>(&node.metadata)).collect()
 }
 
-/// The sidecar's pod as the checks of CSI name it, and its node.
-fn pods<'p>(nodes: &[&CsiAddonsNode], plugins: &[Plugin<'p>], rows: &'p [PodRow]) -> Vec<(ObjectRef, &'p PodRow)> {
-    let row = |node: &CsiAddonsNode| rows.iter().find(|row| node.pod() == Some(row.name.as_str()));
-    let named = nodes.iter().filter_map(|node| row(node)).filter_map(|row| {
-        let plugin = plugins.iter().find(|plugin| plugin.owns(row))?;
-        Some((plugin.pod_object(row), row))
-    });
-    named.collect()
-}
-
-fn failed(nodes: &[&CsiAddonsNode], plugins: &[Plugin<'_>], rows: &[PodRow]) -> Option<Finding> {
-    let mut objects = nodes.iter().map(|node| ObjectRef::of::<CsiAddonsNode>(&node.metadata));
-    let (first, node) = (objects.next()?, *nodes.first()?);
-    let (why, fix) = decode(&node.status.message);
-    let summary = if nodes.len() == 1 {
-        say!("CSI-Addons does not reach the sidecar of {}: {}", first.name, why)
-    } else {
-        say!("CSI-Addons does not reach {} sidecars, such as that of {}: {}", nodes.len(), first.name, why)
+fn failed(facts: &Facts<'_>, nodes: &[&CsiAddonsNode], plugins: &[Plugin<'_>], rows: &[PodRow]) -> Option<Finding> {
+    let objects = objects(nodes);
+    let (first, message) = (objects.first()?, &nodes.first()?.status.message);
+    let (why, remedy) = match Step::AddonsConnection.failure(message) {
+        Some(failure) => (failure.why(), Remedy { is_proved: true, ..cure_of(failure, &named_by(facts, first)) }),
+        None => (say!("{}", message), Remedy::open(say!("repair what the quoted error names"))),
     };
-    let (ns, name) = (first.namespace.clone(), first.name.clone());
-    let remedy = Remedy::proved(fix)
-        .command(format!("kubectl -n {ns} get csiaddonsnode {name} -o yaml"))
-        .command(format!("kubectl -n {ns} get networkpolicies"));
-    let pods = pods(nodes, plugins, rows);
-    let evidence = nodes.iter().take(4).map(|node| {
-        let object = ObjectRef::of::<CsiAddonsNode>(&node.metadata);
-        Evidence::field(&object, "status", format!("{}: {}", node.status.state, node.status.message))
+    let summary = match nodes.len() {
+        1 => say!("CSI-Addons does not reach the sidecar of {}: {}", first.name, why),
+        count => say!("CSI-Addons does not reach {} sidecars, such as that of {}: {}", count, first.name, why),
+    };
+    let pods = nodes.iter().filter_map(|node| rows.iter().find(|row| node.pod() == Some(row.name.as_str())));
+    let pods = pods.filter_map(|row| Some((plugins.iter().find(|plugin| plugin.owns(row))?, row)));
+    let states = nodes.iter().zip(&objects).take(4).map(|(node, object)| {
+        Evidence::field(object, "status", format!("{}: {}", node.status.state, node.status.message))
     });
+    let finding = about(Severity::Warning, &objects, summary, or_advice(remedy))?.evidence(states);
     Some(
-        Finding::warning(first, summary, remedy)
-            .also(objects)
-            .at(pods.iter().filter(|(_, row)| !row.node.is_empty()).map(|(_, row)| Place::node(&row.node)))
-            .also(pods.iter().map(|(object, _)| object.clone()))
-            .evidence(evidence),
+        pods.fold(finding, |finding, (plugin, row)| {
+            finding.at([Place::node(&row.node)]).also([plugin.pod_object(row)])
+        }),
     )
 }
 
 /// Sidecars wait for a controller that nobody installed: CSI-Addons is switched on, and not used.
 fn ignored(nodes: &[&CsiAddonsNode]) -> Option<Finding> {
-    let mut objects = nodes.iter().map(|node| ObjectRef::of::<CsiAddonsNode>(&node.metadata));
-    let first = objects.next()?;
+    let objects = objects(nodes);
     let summary = say!("no controller of CSI-Addons looked at {} sidecars: nothing uses them", nodes.len());
-    let remedy = Remedy::advice(say!("install the controller of CSI-Addons, or switch the sidecars off"))
-        .command("kubectl get deployments -A -l control-plane=controller-manager,app.kubernetes.io/name=csi-addons");
-    let evidence = Evidence::field(&first, "status.state", "none");
-    Some(Finding::info(first, summary, remedy).also(objects).detail("ignored").evidence([evidence]))
+    let remedy = Remedy::advice(say!("install the controller of CSI-Addons, or switch the sidecars off"));
+    let evidence = Evidence::field(objects.first()?, "status.state", "none");
+    Some(about(Severity::Info, &objects, summary, remedy)?.detail("ignored").evidence([evidence]))
+}
+
+/// Sidecars that run and have no CSIAddonsNode.
+fn unregistered<'s>(
+    nodes: &[CsiAddonsNode],
+    plugins: &[Plugin<'s>],
+    rows: &'s [PodRow],
+) -> Vec<(Plugin<'s>, &'s PodRow)> {
+    // Old releases name an address, which does not tell the pod.
+    if nodes.iter().any(|node| node.pod().is_none()) {
+        return Vec::new();
+    }
+    // The object is named after owner and node, so two pods of one owner on a node share one.
+    let is_known = |plugin: &Plugin<'_>, row: &PodRow| {
+        let mut of_node = rows.iter().filter(|other| other.node == row.node && plugin.owns(other));
+        of_node.any(|other| nodes.iter().any(|node| node.pod() == Some(&other.name)))
+    };
+    let owner =
+        |row: &PodRow| plugins.iter().find(|plugin| plugin.container("csi-addons").is_some() && plugin.owns(row));
+    let running = rows.iter().filter(|row| row.is_well() && !row.is_done());
+    running.filter_map(|row| Some((*owner(row)?, row))).filter(|(plugin, row)| !is_known(plugin, row)).collect()
+}
+
+fn missing(facts: &Facts<'_>, lacking: &[(Plugin<'_>, &PodRow)]) -> Result<Option<Finding>, Gap> {
+    let Some((_, PodRow { ns, name, .. })) = lacking.first() else { return Ok(None) };
+    let objects: Vec<ObjectRef> = lacking.iter().map(|(plugin, row)| plugin.pod_object(row)).collect();
+    let names: Vec<&str> = lacking.iter().take(4).map(|(_, row)| row.name.as_str()).collect();
+    let summary = say!(
+        "{} CSI-Addons sidecars have no CSIAddonsNode: {}; the controller gave them up, or they cannot write it",
+        lacking.len(),
+        listed(&names)
+    );
+    let remedy =
+        Remedy::open(say!("repair what the sidecar complains of, then delete the pod: its sidecar registers again"))
+            .later("if it names no error that lasts", &format!("kubectl -n {ns} delete pod {}", names.join(" ")));
+    let log = optional(facts.log(ns, name, "csi-addons"))?;
+    let error = log.and_then(|log| log.lines.iter().rfind(|line| line.text.starts_with(['E', 'F'])));
+    Ok(about(Severity::Warning, &objects, summary, remedy).map(|finding| {
+        finding
+            .detail("missing")
+            .at(lacking.iter().map(|(_, row)| Place::node(&row.node)))
+            .evidence(error.map(|line| Evidence::log(ns, name, "csi-addons", line)))
+            .evidence(lacking.iter().take(4).map(|(_, row)| Evidence::pod_row(row, ns)))
+    }))
 }

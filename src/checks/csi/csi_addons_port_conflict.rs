@@ -1,6 +1,6 @@
 use super::clash::Clash;
 use super::ports::{Clashes, clashes, free};
-use super::{Plugin, Version, configure, off_host_network, rook_version, without_liveness};
+use super::{Plugin, Version, configure, or_advice, rook_version};
 use crate::check;
 use crate::check::{Answered, Remedy};
 use crate::facts::{Facts, Gap};
@@ -45,8 +45,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let found = clashes(facts)?;
     let mut findings = Vec::new();
     for clash in found.clashes.iter().filter(|clash| clash.is_csi_addons()) {
-        let remedy = remedy(facts, clash, &found)?;
-        findings.extend(clash.finding(remedy));
+        findings.extend(clash.finding(remedy(facts, clash, &found)?));
     }
     Ok(Answered::judged(findings).blind(found.blind))
 }
@@ -57,7 +56,8 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
     if clash.is_of_csi_operator() {
         return Ok(of_csi_operator(ns, clash, version));
     }
-    let [rbd, cephfs] = free_ports(found);
+    let mut free = free(&found.taken);
+    let [rbd, cephfs] = [(); 2].map(|()| free.next().unwrap_or(9071));
     let ports = format!(r#""CSIADDONS_RBD_PROVISIONER_PORT":"{rbd}","CSIADDONS_CEPHFS_PROVISIONER_PORT":"{cephfs}""#);
     let set_ports = configure(ns, &ports);
     let set_ports_again = configure(ns, &format!(r#"{ports},"CSI_ENABLE_CSIADDONS":"true""#));
@@ -66,7 +66,6 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
         Some(version) if version >= (1, 20, 0) => Remedy::proved(say!(
             "remove this layout's Deployments and DaemonSets once the ceph-csi-operator serves their drivers: from v1.20 on Rook neither manages them nor reads the CSI keys of rook-ceph-operator-config"
         ))
-        .command(format!("kubectl -n {ns} get drivers.csi.ceph.io,deployments,daemonsets"))
         .later("when the new plugins are Ready", &remove_classic(ns, clash)),
         Some(version) if knows_ports(version) && clash.ends_without_provisioners() => roll_out(
             Remedy::proved(say!(
@@ -141,28 +140,18 @@ fn of_csi_operator(ns: &str, clash: &Clash<'_>, version: Option<Version>) -> Rem
         ))
         .command(configure(ns, SWITCH_OFF));
     }
-    let shown = format!("kubectl -n {ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml");
-    if clash.is_foreign() {
-        let remedy = Remedy::proved(say!(
+    let remedy = if clash.is_foreign() {
+        clash.edit_strangers(Remedy::proved(say!(
             "free port {} on the nodes: the ceph-csi-operator has no setting for it; move the other listener, or take the controller plugins off the host network (controllerPlugin.hostNetwork: false) if Ceph is reachable from the pod network",
             clash.port
+        )))
+    } else if clash.has_metrics() {
+        return clash.without_liveness(ns, version);
+    } else {
+        Remedy::proved(say!(
+            "take the controller plugins off the host network (controllerPlugin.hostNetwork: false) if Ceph is reachable from the pod network, or keep them on other nodes than what else wants port {}: the ports of CSI-Addons are constants of the ceph-csi-operator",
+            clash.port
         ))
-        .command(shown);
-        return off_host_network(clash.edit_strangers(remedy), ns, version, clash);
-    }
-    if clash.has_metrics() {
-        return without_liveness(ns, version, clash);
-    }
-    let remedy = Remedy::proved(say!(
-        "take the controller plugins off the host network (controllerPlugin.hostNetwork: false) if Ceph is reachable from the pod network, or keep them on other nodes than what else wants port {}: the ports of CSI-Addons are constants of the ceph-csi-operator",
-        clash.port
-    ))
-    .command(shown);
-    off_host_network(remedy, ns, version, clash)
-}
-
-fn free_ports(found: &Clashes<'_>) -> [u16; 2] {
-    let mut free = free(&found.taken);
-    let mut next = || free.next().unwrap_or(9071);
-    [next(), next()]
+    };
+    or_advice(clash.off_host_network(remedy, ns, version))
 }

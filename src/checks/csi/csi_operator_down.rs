@@ -1,6 +1,7 @@
-use super::{PATIENCE, is_young};
+use super::{PATIENCE, is_young, or_advice};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::net::status_evidence;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, kinds};
 use crate::objects::ceph_csi::ClientProfile;
@@ -70,16 +71,10 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     }
     let opened = facts.each(rows.iter().copied(), |facts, row| facts.pod(ns, &row.name))?;
     // The Deployment itself says that no pod is ready; what could not be opened only explains less.
-    let ends: Vec<Evidence> = opened.seen.iter().filter_map(|(_, pod)| last_end(pod)).collect();
-    let killed = ends.iter().any(|end| end.excerpt.contains("OOMKilled"));
-    let remedy = if killed {
-        Remedy::proved(say!("raise the memory limit of container manager: it is killed at its limit again and again"))
-            .command(format!("kubectl -n {ns} set resources deployment {MANAGER} -c manager --limits=memory=512Mi"))
-    } else {
-        Remedy::open(say!("find out why its pod is not Ready; running drivers continue to work"))
-            .command(format!("kubectl -n {ns} describe pod -l control-plane=ceph-csi-op-controller-manager"))
-            .command(format!("kubectl -n {ns} logs deployment/{MANAGER} --previous --tail=50"))
-    };
+    let ended = |pod: &Pod| Some(status_evidence(pod, pod.statuses().find(|it| it.terminated().is_some())?));
+    let ends = opened.seen.iter().filter_map(|(_, pod)| ended(pod));
+    let remedy =
+        or_advice(Remedy::open(say!("repair what keeps its pod from being Ready; running drivers continue to work")));
     let summary = say!(
         "the ceph-csi-operator has no Ready pod for more than {} minutes: changes to drivers and monitors do not reach CSI",
         PATIENCE.as_mins()
@@ -87,7 +82,7 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     let pods = rows.iter().map(|row| ObjectRef::pod_row(row, ns, format!("{MANAGER}@{}", row.node)));
     let finding = Finding::warning(object.clone(), summary, remedy)
         .also(pods)
-        .at(rows.iter().filter(|row| !row.node.is_empty()).map(|row| Place::node(&row.node)))
+        .at(rows.iter().map(|row| Place::node(&row.node)))
         .since(since)
         .evidence([Evidence::field(&object, "status.readyReplicas", manager.status.ready_replicas)])
         .evidence(rows.iter().map(|row| Evidence::pod_row(row, ns)))
@@ -95,20 +90,13 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     Ok(Some(finding))
 }
 
-fn last_end(pod: &Pod) -> Option<Evidence> {
-    let (status, end) = pod.statuses().find_map(|status| Some((status, status.terminated()?)))?;
-    let excerpt = format!("{}, exit code {}, restarted {} times", end.reason, end.exit_code, status.restart_count);
-    Some(Evidence::field(&ObjectRef::pod(pod), format!("container {}", status.name), excerpt).at(end.finished_at))
-}
-
 fn failed(profile: &ClientProfile) -> Finding {
     let object = ObjectRef::of::<ClientProfile>(&profile.metadata);
-    let (ns, name) = (&object.namespace, &object.name);
+    let name = &object.name;
     let summary =
         say!("the ClientProfile {} failed: its volumes keep the configuration from before, or have none", name);
-    let remedy = Remedy::open(say!("correct what its status message names; the ceph-csi-operator then tries again"))
-        .command(format!("kubectl -n {ns} get clientprofiles.csi.ceph.io {name} -o yaml"))
-        .command(format!("kubectl -n {ns} logs deployment/{MANAGER} --tail=100"));
+    let remedy =
+        or_advice(Remedy::open(say!("correct what its status message names; the ceph-csi-operator then tries again")));
     let evidence = Evidence::field(&object, "status.message", &profile.status.message);
     Finding::warning(object, summary, remedy).evidence([evidence])
 }

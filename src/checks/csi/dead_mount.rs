@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 
-use super::plugins;
-use super::volume_fault::{Fault, Reason, Use};
+use super::fault::Fault;
+use super::volume_fault::{Reason, Use};
+use super::{optional, plugins};
 use crate::check::{Evidence, ObjectRef, Remedy};
 use crate::checks::known::where_set;
 use crate::facts::tables::{NodeRow, VolumeRow};
@@ -40,8 +41,7 @@ pub(super) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) 
 /// Whether the node is on the blocklist with a client of its own. Daemons that failed over stand there with their port.
 fn shut_out(facts: &Facts<'_>, at: &Use<'_>) -> Result<Option<Reason>, Gap> {
     let name = &at.pod.spec.node_name;
-    let read = facts.each([()], |facts, ()| both(facts.nodes(), facts.osd_dump()))?;
-    let Some((_, (nodes, dump))) = read.seen.first() else { return Ok(None) };
+    let Some((nodes, dump)) = optional(both(facts.nodes(), facts.osd_dump()))? else { return Ok(None) };
     let Some(node) = nodes.iter().find(|node| node.name == *name && !is_masked(&node.address)) else { return Ok(None) };
     let is_client = |entry: &str| entry.rsplit_once(':').is_some_and(|(_, port)| port.starts_with("0/"));
     let entry = dump.blocklist.iter().find(|(entry, _)| host(entry) == node.address && is_client(entry));
@@ -59,7 +59,7 @@ fn shut_out(facts: &Facts<'_>, at: &Use<'_>) -> Result<Option<Reason>, Gap> {
     ))
     .command(format!("kubectl cordon {name}"))
     .command(format!("kubectl -n {ns} delete pod {pod}"))
-    .command(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={name}"))
+    .later("if other pods there use Ceph volumes", &format!("kubectl drain {name} --ignore-daemonsets"))
     .later("when no pod there uses a Ceph volume any more", &format!("kubectl uncordon {name}"));
     Ok(Some(Reason { lacks: Some(&[State::Client]), ..Reason::new(why, remedy, evidence) }))
 }
@@ -67,8 +67,7 @@ fn shut_out(facts: &Facts<'_>, at: &Use<'_>) -> Result<Option<Reason>, Gap> {
 /// Who had a client of the node shut out since a volume was mounted, as the monitors wrote it down: an entry of the blocklist
 /// is gone after an hour.
 fn by_monitors(facts: &Facts<'_>, node: &NodeRow, mounted: Option<Timestamp>) -> Result<Option<Evidence>, Gap> {
-    let rows = facts.each([()], |facts, ()| facts.mon_pods())?;
-    let rows = rows.seen.into_iter().flat_map(|(_, rows)| rows);
+    let rows = optional(facts.mon_pods())?.unwrap_or_default();
     let logs = facts.each(rows, |facts, row| facts.log(&row.ns, &row.name, "mon"))?;
     let client = format!("{}:0/", node.address);
     let is_told = |line: &&LogLine| {
@@ -92,11 +91,12 @@ struct Server<'s> {
 fn ended(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, Gap> {
     let driver = at.driver_name();
     let mounter = at.volume.and_then(|volume| volume.spec.csi.volume_attributes.get("mounter"));
-    let is_unasked = mounter.is_none() && family(driver) == Some("cephfs") && is_without_server(said);
+    // Only a mount whose program has ended says so: a kernel that was shut out says `shutdown`.
+    let is_without_server = ["not connected", "file exists"].iter().any(|words| said.to_lowercase().contains(words));
     let program = match mounter.map(String::as_str) {
         Some("fuse") => "ceph-fuse",
         Some("rbd-nbd") => "rbd-nbd",
-        None if is_unasked => "ceph-fuse",
+        None if family(driver) == Some("cephfs") && is_without_server => "ceph-fuse",
         _ => return Ok(None),
     };
     let ns = &at.pod.metadata.namespace;
@@ -138,7 +138,7 @@ fn ended(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, 
     let object = ObjectRef::pod(server.pod);
     let evidence = Evidence::field(&object, format!("container {}", server.status.name), state).at(Some(server.since));
     let also = cut_off.iter().map(|pod| ObjectRef::pod(pod)).collect();
-    Ok(Some(Reason { lacks: Some(&[]), also, ..Reason::new(why, remedy, vec![evidence]) }))
+    Ok(Some(Reason { also, ..Reason::new(why, remedy, vec![evidence]) }))
 }
 
 /// Pods that run with a mount of ceph-fuse that has ended, whether they have noticed it or not, and the claims.
@@ -157,13 +157,8 @@ pub(super) fn left_behind<'s>(
     let spaces: BTreeSet<&str> = claims.iter().map(|(ns, _)| *ns).collect();
     let pods = facts.each(spaces, |facts, ns| facts.list::<Pod>(Some(ns), Select::all()))?;
     let running = pods.seen.iter().flat_map(|(_, pods)| pods.iter()).filter(|pod| is_cut_off(pod, &servers));
-    let users = running.flat_map(|pod| {
-        let ns = pod.metadata.namespace.as_str();
-        pod.claims()
-            .filter(|name| claims.contains(&(ns, name.as_str())))
-            .map(move |name| (pod, name))
-            .collect::<Vec<_>>()
-    });
+    let users = running.flat_map(|pod| pod.claims().map(move |name| (pod, name)));
+    let users = users.filter(|(pod, name)| claims.contains(&(pod.metadata.namespace.as_str(), name.as_str())));
     let read = facts.each(users, |facts, (pod, name)| facts.object::<Claim>(&pod.metadata.namespace, name))?;
     Ok(read.seen.into_iter().filter_map(|((pod, _), claim)| Some((pod, claim?))).collect())
 }
@@ -173,12 +168,6 @@ fn is_cut_off(pod: &Pod, servers: &BTreeMap<&str, Server<'_>>) -> bool {
     let mut runs = pod.statuses().filter_map(|status| status.state.running.as_ref()?.started_at);
     let server = servers.get(pod.spec.node_name.as_str());
     server.is_some_and(|server| runs.any(|start| start < server.since))
-}
-
-/// What only a mount says whose program has ended: a kernel that was shut out says `shutdown`.
-fn is_without_server(said: &str) -> bool {
-    let said = said.to_lowercase();
-    said.contains("not connected") || said.contains("file exists")
 }
 
 /// The pods of the driver's node plugin, by their nodes.

@@ -3,18 +3,19 @@ use std::collections::BTreeMap;
 use jiff::SignedDuration;
 
 use super::refused_driver::owner;
-use super::{Plugin, ceph_classes, class_objects, configure, driver_object, maker, plugins, rook_version};
+use super::{Plugin, ceph_classes, class_objects, configure, driver_object, grouped, maker, plugins, rook_version};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::checks::opr::OPERATOR_CONFIG;
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::{ConfigMap, Event, StorageClass};
+use crate::products::ceph_csi::install_drivers;
 use crate::say;
 
 /// Rook deploys CSI within minutes after the CephCluster is made.
 const PATIENCE: SignedDuration = SignedDuration::from_mins(10);
 /// Controllers try again for ever, at least every quarter of an hour.
 const CURRENT: SignedDuration = SignedDuration::from_mins(20);
-const SETTINGS: &str = "rook-ceph-operator-config";
 
 check! {
     /// # What it looks at
@@ -55,12 +56,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = &facts.cluster()?.operator_ns;
     let mut findings: Vec<Finding> =
         plugins.iter().filter_map(|plugin| without_account(facts, plugin, events)).collect();
-    let mut wanted: BTreeMap<&str, Vec<&StorageClass>> = BTreeMap::new();
-    for class in classes.values() {
-        wanted.entry(&class.provisioner).or_default().push(class);
-    }
     let mut refused: BTreeMap<&str, Vec<&StorageClass>> = BTreeMap::new();
-    for (driver, classes) in wanted {
+    for (driver, classes) in grouped(classes.values().map(|class| (class.provisioner.as_str(), *class))) {
         let Some(family) = family(ns, driver).filter(|_| !is_new) else { continue };
         let of_it = || plugins.iter().filter(|plugin| plugin.is_of_family(family));
         let missing = match (of_it().any(Plugin::is_controller), of_it().any(Plugin::is_node_plugin)) {
@@ -103,40 +100,27 @@ fn absent(
     classes: &[&StorageClass],
 ) -> Result<Finding, Gap> {
     let ns = &facts.cluster()?.operator_ns;
-    let (settings, version) = both(facts.object::<ConfigMap>(ns, SETTINGS), rook_version(facts))?;
+    let (settings, version) = both(facts.object::<ConfigMap>(ns, OPERATOR_CONFIG), rook_version(facts))?;
     let value = |key: &str| settings.and_then(|map| map.data.get(key)).map_or("", String::as_str);
     let enable = format!("ROOK_CSI_ENABLE_{}", family.to_uppercase());
-    let is_admins = version.is_some_and(|version| version >= (1, 20, 0));
-    let off = if is_admins {
-        None
-    } else if value(&enable) == "false" {
-        Some((enable.as_str(), "false", "true"))
-    } else {
-        (value("ROOK_CSI_DISABLE_DRIVER") == "true").then_some(("ROOK_CSI_DISABLE_DRIVER", "true", "false"))
-    };
-    let remedy = match off {
-        Some((key, is, _)) => {
+    // From Rook 1.20 on no setting of the operator has a say.
+    let of_admin = version.filter(|version| *version >= (1, 20, 0));
+    let switches = [(enable.as_str(), "false", "true"), ("ROOK_CSI_DISABLE_DRIVER", "true", "false")];
+    let off = switches.into_iter().find(|(key, is, _)| of_admin.is_none() && value(key) == *is);
+    let remedy = match (off, of_admin) {
+        (Some((key, is, wanted)), _) => {
             Remedy::guided(say!("change the operator's setting {} from {} if these volumes are needed", key, is))
+                .command(configure(ns, &format!("\"{key}\":\"{wanted}\"")))
         }
-        None if is_admins => Remedy::guided(say!(
+        (None, Some((major, minor, patch))) => Remedy::guided(say!(
             "apply csi-operator.yaml and operator.yaml of the release again, or the Helm chart ceph-csi-drivers: from Rook 1.20 on the administrator makes the Driver resources"
-        )),
-        None => maker(facts)?,
-    };
-    let remedy = match off {
-        Some((key, _, wanted)) => remedy.command(configure(ns, &format!("\"{key}\":\"{wanted}\""))),
-        None if is_admins => {
-            let (major, minor, patch) = version.unwrap_or_default();
-            let deploy = format!("https://raw.githubusercontent.com/rook/rook/v{major}.{minor}.{patch}/deploy");
-            let chart = "ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator";
-            remedy
-                .later(
-                    "with Helm, if that chart is not installed, and with driver names that begin with the operator's namespace",
-                    &format!("helm -n {ns} install {chart} -f {deploy}/charts/ceph-csi-drivers/values.yaml"),
-                )
-                .later("without Helm, with your own copies", "kubectl apply -f csi-operator.yaml -f operator.yaml")
-        }
-        None => remedy,
+        ))
+        .later(
+            "with Helm, if that chart is not installed, and with driver names that begin with the operator's namespace",
+            &install_drivers(ns, &format!("v{major}.{minor}.{patch}")),
+        )
+        .later("without Helm, with your own copies", "kubectl apply -f csi-operator.yaml -f operator.yaml"),
+        (None, None) => maker(facts)?,
     };
     let complaint = owner(facts)?.map_or(Ok(None), |owner| owner.complaint(facts, driver))?;
     let (why, said) = complaint.unzip();
@@ -151,7 +135,7 @@ fn absent(
         at: None,
         excerpt: format!("{} of {family} among them", missing.english()),
     };
-    let settings = ObjectRef::new(kinds::CONFIG_MAP, ns, SETTINGS);
+    let settings = ObjectRef::new(kinds::CONFIG_MAP, ns, OPERATOR_CONFIG);
     let classes = class_objects(classes.iter().copied());
     let finding = Finding::critical(object, summary, remedy)
         .evidence(said)
@@ -173,25 +157,24 @@ fn unregistered(facts: &Facts<'_>, driver: &str) -> Result<Finding, Gap> {
 /// A workload whose pods are refused because their ServiceAccount does not exist.
 fn without_account(facts: &Facts<'_>, plugin: &Plugin<'_>, events: &[Event]) -> Option<Finding> {
     let name = &plugin.metadata.name;
-    let about = |event: &Event| {
+    let is_about = |event: &Event| {
         let of = &event.involved_object.name;
         // A Deployment's pods are made by a ReplicaSet, whose name adds a hash.
         of == name || of.rsplit_once('-').is_some_and(|(deployment, _)| deployment == name)
     };
     let is_current = |event: &Event| event.last_seen().is_some_and(|seen| facts.now().duration_since(seen) <= CURRENT);
     let says = |event: &Event| event.message.contains("serviceaccount") && event.message.contains("not found");
-    let refused = events.iter().filter(|event| event.reason == "FailedCreate" && about(event) && says(event));
+    let refused = events.iter().filter(|event| event.reason == "FailedCreate" && is_about(event) && says(event));
     let event = refused.filter(|event| is_current(event)).max_by_key(|event| event.last_seen())?;
     let account = &plugin.template.spec.service_account_name;
     let ns = &plugin.metadata.namespace;
     let source = if plugin.is_of_csi_operator() { "csi-operator.yaml" } else { "common.yaml" };
     let summary =
         say!("the pods of {} cannot be made: ServiceAccount {}/{} does not exist", plugin.object(), ns, account);
-    let remedy = Remedy::guided(say!(
+    let remedy = Remedy::advice(say!(
         "apply {} of the installed Rook release again, or upgrade its Helm release; the pods then follow by themselves",
         source
-    ))
-    .command(format!("kubectl -n {ns} get serviceaccounts"));
+    ));
     let finding = Finding::critical(plugin.object(), summary, remedy)
         .also([driver_object(plugin.driver())])
         .since(event.first_seen())

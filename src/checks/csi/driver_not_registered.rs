@@ -1,11 +1,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::SignedDuration;
-
+use super::events::{current, newest_by};
 use super::kept_away::{Reason, awaited, reason};
-use super::kubelet_directory::{REGISTRAR, never_asked, offered, wanted};
+use super::kubelet_directory::{REGISTRAR, never_asked, offered, socket, wanted};
 use super::settings::KUBELET_DIRECTORY;
-use super::{Plugin, ceph_classes, driver_object, is_ceph_driver, is_young, list_processes, plugins};
+use super::{Plugin, ceph_classes, driver_object, is_ceph_driver, is_young, list_processes, or_advice, plugins};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, quote};
 use crate::facts::tables::PodRow;
@@ -13,9 +12,6 @@ use crate::facts::{Facts, Gap, Settled, both, kinds};
 use crate::lang::listed;
 use crate::objects::kube::{CsiNode, Event, Node};
 use crate::say;
-
-/// The kubelet and the attacher try again every few minutes; an older event says nothing of now.
-const CURRENT: SignedDuration = SignedDuration::from_mins(15);
 
 check! {
     /// # What it looks at
@@ -50,21 +46,10 @@ check! {
     breaks: Registered,
 }
 
-/// A driver that a node does not know, by the node's name and the driver's.
-type Unknown<'s> = BTreeMap<(&'s str, &'s str), &'s Event>;
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ((plugins, rows), (mounts, attaches)) =
         both(both(plugins(facts), facts.csi_pods()), both(facts.mount_events(), facts.attach_events()))?;
-    let is_current = |event: &&Event| event.last_seen().is_some_and(|seen| facts.now().duration_since(seen) <= CURRENT);
-    let mut unknown: Unknown<'_> = BTreeMap::new();
-    for event in mounts.iter().chain(attaches).filter(is_current) {
-        let Some(place) = refused(event) else { continue };
-        let newest = unknown.entry(place).or_insert(event);
-        if event.last_seen() > newest.last_seen() {
-            *newest = event;
-        }
-    }
+    let unknown = newest_by(current(facts, mounts.iter().chain(attaches)), refused);
     let nodes = facts.each(unknown, |facts, ((node, _), _)| {
         both(facts.object::<CsiNode>("", node), facts.object::<Node>("", node).settled())
     })?;
@@ -90,9 +75,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let classes = ceph_classes(facts)?;
     let lives_in_pod = |driver: &str| {
         let mut of_it = classes.values().filter(|class| class.provisioner == driver);
-        of_it.any(|class| {
-            class.parameters.get("mounter").is_some_and(|mounter| mounter == "rbd-nbd" || mounter == "fuse")
-        })
+        of_it.any(|class| class.parameters.get("mounter").is_some_and(|it| it == "rbd-nbd" || it == "fuse"))
     };
     let logs = facts.each(suspects.iter().filter_map(|suspect| suspect.row), |facts, row| {
         facts.log(&row.ns, &row.name, REGISTRAR)
@@ -170,10 +153,9 @@ fn elsewhere(
         directory
     ));
     let path = Evidence::field(&first.plugin.object(), "--kubelet-registration-path", format!("{offered}/plugins/…"));
-    let plugins: BTreeMap<&str, ObjectRef> =
-        group.iter().map(|(suspect, _)| (suspect.driver, suspect.plugin.object())).collect();
+    let plugins: BTreeMap<_, _> = group.iter().map(|(it, _)| (it.driver, it.plugin.object())).collect();
     let more = plugins.into_values().filter(|object| *object != first.plugin.object());
-    let finding = Finding::critical(first.plugin.object(), summary, change.add_to(remedy))
+    let finding = Finding::critical(first.plugin.object(), summary, or_advice(change.add_to(remedy)))
         .also(more)
         .also(nodes.iter().map(|node| ObjectRef::new(kinds::CSI_NODE, "", node)))
         .also(drivers.into_iter().map(driver_object))
@@ -191,13 +173,19 @@ fn finding(suspect: &Suspect<'_>, lives_in_pod: bool, reason: Option<Reason>) ->
     let ns = &plugin.metadata.namespace;
     let (summary, remedy, seen) = match (row, reason) {
         (Some(row), _) => {
-            let summary = say!("{} does not know {}, although its node plugin is Ready: nothing can be mounted there", node, driver);
+            let summary = say!(
+                "{} does not know {}, although its node plugin is Ready: nothing can be mounted there",
+                node,
+                driver
+            );
+            let restart = format!("kubectl -n {ns} delete pod {}", row.name);
             let remedy = if lives_in_pod {
                 Remedy::proved(say!(
                     "drain {}, then restart its node plugin: a StorageClass mounts with rbd-nbd or ceph-fuse, whose mounts live in that pod and end with it",
                     node
                 ))
-                .command(format!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data"))
+                .command(format!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data && {restart}"))
+                .later("when its new pod is Ready", &format!("kubectl uncordon {node}"))
             } else {
                 Remedy::proved(say!(
                     "see whether ceph-fuse or rbd-nbd runs in the node plugin of {} on {}: if so, drain the node first, as their mounts end with the pod. Then restart the pod, which registers again. If that does not help, compare the kubelet's --root-dir with the path that the registrar uses",
@@ -205,12 +193,14 @@ fn finding(suspect: &Suspect<'_>, lives_in_pod: bool, reason: Option<Reason>) ->
                     node
                 ))
                 .command(format!("{} | grep -e ceph-fuse -e rbd-nbd", list_processes(ns, &row.name, driver)))
+                .later("if that prints nothing", &restart)
                 .auto()
             };
-            (summary, remedy.command(format!("kubectl -n {ns} delete pod {}", row.name)), Vec::new())
+            (summary, remedy, Vec::new())
         }
         (None, Some(Reason { words, remedy, evidence })) => {
-            let summary = say!("{} has no CSI node plugin of {}, so nothing can be mounted there: {}", node, driver, words);
+            let summary =
+                say!("{} has no CSI node plugin of {}, so nothing can be mounted there: {}", node, driver, words);
             (summary, remedy, evidence)
         }
         (None, None) => (
@@ -218,30 +208,21 @@ fn finding(suspect: &Suspect<'_>, lives_in_pod: bool, reason: Option<Reason>) ->
             Remedy::proved(say!(
                 "let the node plugin run on {}: give it the tolerations and the node affinity that this node asks for (CSI_PLUGIN_TOLERATIONS, or nodePlugin.tolerations of the Driver), or keep pods with such volumes away",
                 node
-            ))
-            .command(format!("kubectl describe node {node} | grep -A3 Taints"))
-            .command(format!("kubectl -n {ns} get daemonset {} -o jsonpath='{{.spec.template.spec.tolerations}}'", plugin.metadata.name)),
+            )),
             Vec::new(),
         ),
     };
     let object = ObjectRef::new(kinds::CSI_NODE, "", node);
     let known: Vec<&str> = csi_node.spec.drivers.iter().map(|known| known.name.as_str()).collect();
-    let registrar = plugin.template.spec.containers.iter().find(|container| container.name == REGISTRAR);
-    let path = registrar.and_then(|registrar| registrar.flag("--kubelet-registration-path"));
-    Finding::critical(object.clone(), summary, remedy)
+    let known = if known.is_empty() { "none".to_owned() } else { known.join(", ") };
+    let path = socket(&plugin.template.spec);
+    Finding::critical(object.clone(), summary, or_advice(remedy))
         .also([driver_object(driver)])
         .detail(*driver)
         .at([Place::node(*node)])
         .since(event.first_seen())
         .evidence(seen)
-        .evidence([
-            Evidence::field(
-                &object,
-                "spec.drivers",
-                if known.is_empty() { "none".to_owned() } else { known.join(", ") },
-            ),
-            Evidence::event(event),
-        ])
+        .evidence([Evidence::field(&object, "spec.drivers", known), Evidence::event(event)])
         .evidence(row.map(|row| Evidence::pod_row(row, ns)))
         .evidence(path.map(|path| Evidence::field(&plugin.object(), "--kubelet-registration-path", path)))
 }

@@ -1,56 +1,44 @@
 //! Who fails beside Rook: applications that end again and again, that cannot be started, or that do not answer, and jobs that
 //! were given up.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use jiff::SignedDuration;
-
-use crate::facts::{Each, Facts, Gap, Log, Select, Settled, Unknown, Why};
-use crate::objects::kube::{ContainerStatus, Event, Involved, Pod};
-
-/// The kubelet repeats itself every few minutes.
-const CURRENT: SignedDuration = SignedDuration::from_mins(15);
+use super::events::{current, subject};
+use crate::facts::{Facts, Gap, Log, Select, Settled, Unknown, Why, both};
+use crate::objects::kube::{ContainerStatus, Event, Pod};
 
 /// What went wrong with pods, in one list: without what belongs to other checks, and may be much.
 const TROUBLE: &str = "involvedObject.kind=Pod,type!=Normal,reason!=FailedScheduling,reason!=FailedMount,reason!=FailedAttachVolume,reason!=FailedCreatePodSandBox";
 
 /// Events of this reason that were seen lately, about what does not belong to Rook.
-pub(super) fn current<'s>(facts: &Facts<'s>, reason: &str) -> Result<Vec<&'s Event>, Gap> {
+pub(super) fn troubles<'s>(facts: &Facts<'s>, reason: &str) -> Result<Vec<&'s Event>, Gap> {
     let events = facts.list::<Event>(None, Select::field(TROUBLE))?;
     let cluster = facts.cluster()?;
-    let is_application = |event: &&Event| {
-        let ns = &event.involved_object.namespace;
-        event.reason == reason && *ns != cluster.ns && *ns != cluster.operator_ns
-    };
-    let is_current = |event: &&Event| event.last_seen().is_some_and(|at| facts.now().duration_since(at) <= CURRENT);
-    Ok(events.iter().filter(is_application).filter(is_current).collect())
+    let is_application =
+        |event: &Event| ![&cluster.ns, &cluster.operator_ns].contains(&&event.involved_object.namespace);
+    Ok(current(facts, events).filter(|event| event.reason == reason && is_application(event)).collect())
 }
 
-/// Namespace and name of pods whose containers are started again and again.
-pub(super) fn restarting<'s>(facts: &Facts<'s>) -> Result<BTreeSet<(&'s str, &'s str)>, Gap> {
-    let restarts = current(facts, "BackOff")?.into_iter().filter(|event| event.message.contains("restarting"));
-    let about = restarts.map(|event| &event.involved_object);
-    Ok(about.map(|about| (about.namespace.as_str(), about.name.as_str())).collect())
-}
+/// Pods by namespace and name, and what was not seen.
+type Failing<'s> = (BTreeSet<(&'s str, &'s str)>, Vec<Unknown>);
 
-/// The pods of jobs that were given up in the last hour: backups, mostly.
-pub(super) fn failed_jobs<'s>(facts: &Facts<'s>) -> Result<Each<&'s Involved, &'s [Pod]>, Gap> {
-    let events = facts.list::<Event>(None, Select::field("reason=BackoffLimitExceeded"))?;
-    let about: BTreeMap<(&str, &str), &Involved> = events
-        .iter()
-        .map(|event| &event.involved_object)
-        .map(|about| ((about.namespace.as_str(), about.name.as_str()), about))
-        .collect();
-    facts.each(about.into_values(), |facts, about| facts.list::<Pod>(Some(&about.namespace), Select::all()))
-}
-
-/// The last pod of a job that failed, and those that have ended well since.
-pub(super) fn last_failed<'s>(job: &str, pods: &'s [Pod]) -> Option<(&'s Pod, impl Iterator<Item = &'s Pod>)> {
-    let is_its = |pod: &&Pod| pod.metadata.labels.get("job-name").is_some_and(|name| name == job);
-    let failed = pods.iter().filter(is_its).filter(|pod| pod.status.phase == "Failed");
-    let last = failed.max_by_key(|pod| pod.metadata.creation_timestamp)?;
-    let well = pods.iter().filter(|pod| pod.status.phase == "Succeeded");
-    Some((last, well.filter(|pod| pod.metadata.creation_timestamp > last.metadata.creation_timestamp)))
+/// Pods whose containers are started again and again, and the last ones of jobs that were given up in the last hour: backups,
+/// mostly. A job counts no more when a pod that `is_like` its own has ended well since.
+pub(super) fn failing<'s>(facts: &Facts<'s>, is_like: impl Fn(&Pod, &Pod) -> bool) -> Result<Failing<'s>, Gap> {
+    let given_up = facts.list::<Event>(None, Select::field("reason=BackoffLimitExceeded"));
+    let (restarts, given_up) = both(troubles(facts, "BackOff"), given_up)?;
+    let jobs: BTreeSet<(&str, &str)> = given_up.iter().map(subject).collect();
+    let jobs = facts.each(jobs, |facts, (ns, _)| facts.list::<Pod>(Some(ns), Select::all()))?;
+    let failed = jobs.seen.into_iter().filter_map(|((ns, job), pods)| {
+        let is_its = |pod: &&Pod| pod.metadata.labels.get("job-name").is_some_and(|name| name == job);
+        let in_phase = |phase: &'static str| pods.iter().filter(move |pod| pod.status.phase == phase);
+        let last = in_phase("Failed").filter(is_its).max_by_key(|pod| pod.metadata.creation_timestamp)?;
+        let is_later = |pod: &Pod| pod.metadata.creation_timestamp > last.metadata.creation_timestamp;
+        let is_over = in_phase("Succeeded").any(|pod| is_later(pod) && is_like(pod, last));
+        (!is_over).then_some((ns, last.metadata.name.as_str()))
+    });
+    let restarting = restarts.into_iter().filter(|event| event.message.contains("restarting")).map(subject);
+    Ok((restarting.chain(failed).collect(), jobs.blind))
 }
 
 /// While a container waits to be started again, its log is still that of the run that ended.

@@ -1,7 +1,13 @@
 //! What an application says of files that it cannot use.
 
-/// Ordered: where several are named, the first says most.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+use serde::Deserialize;
+
+use super::named_reasons;
+use crate::knowledge::{Failure, Step};
+
+/// By the names in knowledge. Ordered: where several are named, the first says most.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[serde(rename_all = "kebab-case")]
 pub(super) enum Fault {
     LostAndFound,
     NotEmpty,
@@ -26,58 +32,13 @@ pub(super) enum Fault {
     Unsupported,
 }
 
-/// In lower case.
-const WORDS: &[(&str, Fault)] = &[
-    ("lost+found", Fault::LostAndFound),
-    ("not empty", Fault::NotEmpty),
-    ("has files in it", Fault::NotEmpty),
-    ("invalid permissions", Fault::OpenToGroup),
-    ("wrong ownership", Fault::OtherOwner),
-    ("not owned by", Fault::OtherOwner),
-    ("no space left on device", Fault::Full),
-    ("no free disk space", Fault::Full),
-    ("disk is full", Fault::Full),
-    ("disk full", Fault::Full),
-    ("enospc", Fault::Full),
-    ("quota exceeded", Fault::Full),
-    ("read-only file system", Fault::ReadOnly),
-    ("erofs", Fault::ReadOnly),
-    ("transport endpoint", Fault::CutOff),
-    ("stale file handle", Fault::CutOff),
-    ("stale nfs file handle", Fault::CutOff),
-    ("socket not connected", Fault::CutOff),
-    ("host is down", Fault::CutOff),
-    ("software caused connection abort", Fault::CutOff),
-    ("structure needs cleaning", Fault::Damaged),
-    ("input/output error", Fault::Damaged),
-    ("i/o error", Fault::Damaged),
-    ("resource temporarily unavailable", Fault::Locked),
-    ("unable to open database file", Fault::Unopened),
-    ("permission denied", Fault::Denied),
-    ("read-only directory", Fault::Denied),
-    ("operation not permitted", Fault::Denied),
-    ("accessdenied", Fault::Denied),
-    ("eacces", Fault::Denied),
-    ("eperm", Fault::Denied),
-    ("writable", Fault::Denied),
-    ("writeable", Fault::Denied),
-    ("file too large", Fault::TooLarge),
-    ("efbig", Fault::TooLarge),
-    ("cross-device link", Fault::OtherMount),
-    ("exdev", Fault::OtherMount),
-    ("too many links", Fault::Links),
-    ("emlink", Fault::Links),
-    ("value too large for defined data type", Fault::Wide),
-    ("value too large for data type", Fault::Wide),
-    ("eoverflow", Fault::Wide),
-    ("operation not supported", Fault::Unsupported),
-    ("eopnotsupp", Fault::Unsupported),
-];
-
 impl Fault {
     pub fn of(line: &str) -> Option<Self> {
-        let line = line.to_lowercase();
-        WORDS.iter().filter(|(words, _)| line.contains(words)).map(|(_, fault)| *fault).min()
+        named_reasons(Step::FileAccess).find_map(|(fault, failure)| failure.is_in(line).then_some(fault))
+    }
+
+    pub fn failure(self) -> Option<&'static Failure> {
+        named_reasons(Step::FileAccess).find_map(|(fault, failure)| (self == fault).then_some(failure))
     }
 
     /// Whether a line without a path speaks of a file, and of no socket.
@@ -111,5 +72,6 @@ mod tests {
             assert_eq!(Fault::of(line), Some(expected), "{line}");
         }
         assert_eq!(Fault::of("listening on 0.0.0.0:80"), None);
+        assert!(Step::FileAccess.failures().all(|failure| Fault::of(&failure.seen).is_some()));
     }
 }

@@ -1,11 +1,12 @@
-//! What a file system refuses by its limits, though there is space and the application may write.
+//! What CephFS refuses by its limits, though there is space and the application may write.
 
-use super::volume_fault::{Fault, Reason, Use};
+use super::fault::Fault;
+use super::volume_fault::{Reason, Use};
+use super::{optional, or_advice};
 use crate::check::{Evidence, Remedy};
 use crate::checks::ceph::ceph_command;
 use crate::checks::img::running;
-use crate::facts::{Facts, Gap, Settled};
-use crate::objects::ceph::MdsMap;
+use crate::facts::{Cluster, Facts, Gap, Settled};
 use crate::products::ceph_csi::family;
 use crate::say;
 use crate::shell::quoted;
@@ -19,57 +20,33 @@ const DELETES: &[&str] = &["remov", "unlink", "rmdir", "delet", "rename", "rm: "
 /// None where the words mean what they mean elsewhere.
 pub(super) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) -> Result<Option<Reason>, Gap> {
     let lower = said.to_lowercase();
-    let is_cephfs = family(at.driver_name()) == Some("cephfs");
     match fault {
-        Fault::TooLarge if is_cephfs => too_large(facts, said, at),
-        Fault::TooLarge => Ok(Some(Reason::new(
-            say!("the file system of the volume allows no file so large: ext4 ends at 16 TiB"),
-            Remedy::proved(say!(
-                "Use several files, or a volume of a StorageClass with csi.storage.k8s.io/fstype: xfs. If the file would be smaller, the limit is the program's own (ulimit -f)"
-            )),
-            Vec::new(),
-        ))),
+        _ if family(at.driver_name()) != Some("cephfs") => Ok(None),
+        Fault::TooLarge => too_large(facts, said, at).map(Some),
         // A claim that is full is told as a quota there.
-        Fault::Full if is_cephfs && (lower.contains("no space left on device") || lower.contains("enospc")) => {
+        Fault::Full if lower.contains("no space left on device") || lower.contains("enospc") => {
             no_entry_left(facts, DELETES.iter().any(|word| lower.contains(word)))
         }
-        Fault::Links if is_cephfs && lower.contains(".snap") => snapshots(facts),
-        Fault::Links => Ok(Some(Reason::new(
-            say!("the file system of the volume allows no more links to one file: ext4 ends at 65000"),
-            Remedy::proved(say!("Let the program copy such files in place of linking them, or use a volume with xfs")),
-            Vec::new(),
-        ))),
-        Fault::Wide if is_cephfs => Ok(Some(Reason::new(
-            say!("CephFS numbers its files with 64 bits, which this 32-bit program cannot read"),
-            Remedy::proved(say!(
-                "Use a 64-bit build of the program, or one that was built for large files. Or add ino32 to kernelMountOptions in a new StorageClass, and move the data to a volume of it"
-            )),
-            Vec::new(),
-        ))),
-        Fault::Unsupported if is_cephfs && lower.contains("alloc") => Ok(Some(Reason::new(
-            say!("it wants to reserve space for a file (fallocate), which CephFS does not offer"),
-            Remedy::proved(say!(
-                "Switch off preallocation in the settings of the program. If it needs it, move its data to a block volume (RBD)"
-            )),
-            Vec::new(),
-        ))),
+        Fault::Links if lower.contains(".snap") => Ok(Some(snapshots(facts.cluster()?))),
         _ => Ok(None),
     }
 }
 
-fn too_large(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, Gap> {
+fn too_large(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Reason, Gap> {
     let cluster = facts.cluster()?;
     let name = at.volume.and_then(|volume| volume.spec.csi.volume_attributes.get("fsName"));
-    let read = facts.each([()], |facts, ()| facts.fs_dump())?;
-    let maps = read.seen.first().into_iter().flat_map(|(_, dump)| &dump.filesystems).map(|entry| &entry.mdsmap);
-    let map: Option<&MdsMap> = maps.into_iter().find(|map| name.is_none_or(|name| map.fs_name == *name));
-    let Some(map) = map.filter(|map| map.max_file_size > 0) else {
-        return Ok(Some(Reason::new(
-            say!("CephFS allows no larger file: max_file_size, 1 TiB if nobody has changed it"),
-            Remedy::proved(say!("Raise max_file_size of the filesystem with \"ceph fs set\": no data is changed. Or use a block volume (RBD) for such large files"))
-                .command(ceph_command(cluster, "fs dump")),
+    let mut maps = optional(facts.fs_dump())?.into_iter().flat_map(|dump| &dump.filesystems).map(|entry| &entry.mdsmap);
+    let Some(map) = maps.find(|map| name.is_none_or(|name| map.fs_name == *name) && map.max_file_size > 0) else {
+        let why = say!("CephFS allows no larger file: max_file_size, 1 TiB if nobody has changed it");
+        let raise = format!("fs set {} max_file_size <bytes>", name.map_or("<filesystem>".to_owned(), |it| quoted(it)));
+        let remedy = Remedy::proved(say!(
+            "Raise max_file_size of the filesystem with \"ceph fs set\": no data is changed. Or use a block volume (RBD) for such large files"
+        ));
+        return Ok(Reason::new(
+            why,
+            remedy.later("with the size that is needed", &ceph_command(cluster, &raise)),
             Vec::new(),
-        )));
+        ));
     };
     let (fs, limit) = (&map.fs_name, map.max_file_size);
     let wanted = enough(limit, said);
@@ -80,7 +57,7 @@ fn too_large(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reaso
     ))
     .command(ceph_command(cluster, &format!("fs set {} max_file_size {wanted}", quoted(fs))));
     let evidence = Evidence::ceph("fs dump", format!("{fs}: max_file_size {limit}"));
-    Ok(Some(Reason::new(why, remedy, vec![evidence])))
+    Ok(Reason::new(why, remedy, vec![evidence]))
 }
 
 /// Doubled until a size that the program names fits, and at least twice.
@@ -104,13 +81,10 @@ fn in_tebibytes(bytes: u64) -> String {
 fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap> {
     const FULL: &[&str] = &["POOL_FULL", "OSD_FULL"];
     let cluster = facts.cluster()?;
-    let read = facts.each([()], |facts, ()| facts.ceph_health())?;
-    let Some((_, health)) = read.seen.first() else { return Ok(None) };
+    let Some(health) = optional(facts.ceph_health())? else { return Ok(None) };
     if let Some(code) = FULL.iter().find(|code| health.checks.contains_key(**code)) {
-        let remedy = Remedy::proved(say!(
-            "Free space or add OSDs: a larger claim does not help, as it is the pool that is full"
-        ))
-        .command(ceph_command(cluster, "df"));
+        let cure = say!("Free space or add OSDs: a larger claim does not help, as it is the pool that is full");
+        let remedy = or_advice(Remedy::proved(cure));
         let evidence = vec![Evidence::ceph("health detail", code)];
         let reason = Reason::new(say!("the pool of the filesystem is full, not the claim"), remedy, evidence);
         return Ok(Some(Reason { lacks: Some(&[State::PoolSpace]), ..reason }));
@@ -140,19 +114,17 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
             "Raise mds_bal_fragment_size_max by small steps, and delete the files in smaller parts. Delete old snapshots: what they still hold stays in the stray folders"
         ),
     };
-    let remedy = Remedy::proved(cure).command(more).command("kubectl get volumesnapshots -A");
-    Ok(Some(Reason::new(why, remedy, Vec::new())))
+    Ok(Some(Reason::new(why, Remedy::proved(cure).command(more), Vec::new())))
 }
 
-fn snapshots(facts: &Facts<'_>) -> Result<Option<Reason>, Gap> {
-    let cluster = facts.cluster()?;
+fn snapshots(cluster: &Cluster) -> Reason {
     let why =
         say!("the folder has as many snapshots as CephFS allows (mds_max_snaps_per_dir, 100 if nobody has changed it)");
     let remedy = Remedy::proved(say!(
         "Delete snapshots that nobody needs (rmdir in the folder .snap), and keep fewer. If more are wanted, raise mds_max_snaps_per_dir by small steps"
     ))
-    .command(ceph_command(cluster, "config get mds mds_max_snaps_per_dir"));
-    Ok(Some(Reason::new(why, remedy, Vec::new())))
+    .later("if more than 100 are wanted", &ceph_command(cluster, "config set mds mds_max_snaps_per_dir 150"));
+    Reason::new(why, remedy, Vec::new())
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 use super::clash::Clash;
 use super::ports::{Clashes, clashes, free};
-use super::{Version, configure, rook_version, without_liveness};
+use super::{Version, configure, rook_version};
 use crate::check;
 use crate::check::{Answered, Remedy};
 use crate::facts::{Facts, Gap};
@@ -61,8 +61,13 @@ fn without_rook(clash: &Clash<'_>, found: &Clashes<'_>) -> Remedy {
         port,
         clash.port
     ));
-    let look = |node: String| format!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}");
-    clash.nodes().into_iter().take(1).fold(remedy, |remedy, node| remedy.command(look(node)))
+    on_host(clash, remedy)
+}
+
+/// Adds the look at who holds the port outside of Kubernetes, which no API shows.
+fn on_host(clash: &Clash<'_>, remedy: Remedy) -> Remedy {
+    let node = clash.nodes().pop_first().unwrap_or_else(|| "the node".to_owned());
+    remedy.command(format!("ss -ltnp 'sport = :{}'  # on {node}", clash.port))
 }
 
 fn remedy(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version: Option<Version>) -> Remedy {
@@ -74,14 +79,12 @@ fn remedy(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version: Option<Vers
             "find who holds port {} (`ss -ltnp` on the node names the process), and give one side another port",
             clash.port
         ));
-        let node = clash.nodes().into_iter().next();
-        let on = node.as_ref().map(|node| format!(" --field-selector spec.nodeName={node}")).unwrap_or_default();
-        let stop = format!("systemctl disable --now <unit>  # on {}", node.as_deref().unwrap_or("that node"));
-        let remedy = clash.edit_strangers(remedy).later("if it is a service of the host that nobody needs", &stop);
-        return remedy.command(format!("kubectl get pods -A -o wide{on}"));
+        let remedy = clash.edit_strangers(on_host(clash, remedy));
+        return remedy
+            .later("there, if it is a service of the host that nobody needs", "systemctl disable --now <unit>");
     }
     if clash.is_of_csi_operator() {
-        return without_liveness(ns, version, clash);
+        return clash.without_liveness(ns, version);
     }
     Remedy::proved(say!(
         "switch the liveness metrics off: in this layout a driver's node plugin and provisioner use the same port, so they cannot share a host"
@@ -108,7 +111,5 @@ fn other_metrics_port(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version:
         plugin.driver(),
         port
     ));
-    let look = |node: String| format!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}");
-    let remedy = clash.nodes().into_iter().take(1).fold(remedy, |remedy, node| remedy.command(look(node)));
-    Some(remedy.command(configure(ns, &format!(r#""{key}":"{port}""#))))
+    Some(on_host(clash, remedy).command(configure(ns, &format!(r#""{key}":"{port}""#))))
 }

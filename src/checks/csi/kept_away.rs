@@ -53,7 +53,7 @@ pub(super) fn reason(facts: &Facts<'_>, plugin: &Plugin<'_>, node: &Node) -> Res
             let untaint = untaint.map(|taint| format!("kubectl taint node {name} {}:{}-", taint.key, taint.effect));
             Some(Reason {
                 words: say!("{} does not tolerate the taint {}", plugin.object(), listed(&written)),
-                remedy: untaint.fold(remedy, Remedy::command),
+                remedy: untaint.fold(remedy, |remedy, untaint| remedy.later("or, if nobody needs the taint", &untaint)),
                 evidence: vec![
                     Evidence::field(&object, "spec.taints", written.join(", ")),
                     Evidence::field(&plugin.object(), "tolerations", told(&template.tolerations)),
@@ -65,8 +65,7 @@ pub(super) fn reason(facts: &Facts<'_>, plugin: &Plugin<'_>, node: &Node) -> Res
             remedy: Remedy::proved(say!(
                 "give {} that label, if pods with volumes of Ceph belong there, or widen `CSI_PLUGIN_NODE_AFFINITY` (`nodePlugin.affinity` of the Driver from Rook 1.20); else keep such pods away from it",
                 name
-            ))
-            .command(format!("kubectl get node {name} --show-labels")),
+            )),
             evidence: vec![Evidence::field(&plugin.object(), "node affinity", asked)],
         }),
         None => None,

@@ -2,14 +2,14 @@
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::{claim_place, or_advice, retain};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::opr::older;
-use crate::facts::tables::{ClaimRow, VolumeRow};
-use crate::facts::{Each, Facts, Gap, Select, Unknown, both, kinds};
+use crate::facts::tables::VolumeRow;
+use crate::facts::{Facts, Gap, Select, Unknown, both, kinds};
 use crate::lang::listed;
 use crate::objects::kube::{Claim, PersistentVolume, Pod};
 use crate::say;
-use crate::shell::quoted;
 
 /// A pod that ends may take some minutes.
 const ENDING: SignedDuration = SignedDuration::from_mins(15);
@@ -43,33 +43,32 @@ impl<'s> Keepers<'s> {
     }
 }
 
-/// Of the claims and volumes of Ceph that are in deletion.
+/// Of the volumes of Ceph that were deleted and live on as long as their claim does, and of the claims that were.
 pub(super) fn findings(
     facts: &Facts<'_>,
-    rows: &[ClaimRow],
     is_ceph: impl Fn(&str) -> bool,
-) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
-    let (mut claims, volumes) = both(deleted_claims(facts, rows, &is_ceph), deleted_volumes(facts, rows, &is_ceph))?;
-    claims.0.extend(volumes.0);
-    claims.1.extend(volumes.1);
-    Ok(claims)
-}
-
-/// Volumes that were deleted and live on as long as their claim does.
-fn deleted_volumes(
-    facts: &Facts<'_>,
-    rows: &[ClaimRow],
-    is_ceph: &dyn Fn(&str) -> bool,
-) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
+    blind: &mut Vec<Unknown>,
+) -> Result<Vec<Finding>, Gap> {
+    let (rows, volumes) = both(facts.claims(), facts.volumes())?;
+    let is_deleted = |status: &str, class: &str| status == "Terminating" && is_ceph(class);
+    // A row does not tell the namespace of a claim, that of its volume does.
+    let of_claims = rows.iter().filter(|row| is_deleted(&row.status, &row.storage_class));
+    let of_claims = of_claims.filter_map(|row| volumes.iter().find(|volume| volume.name == row.volume));
+    let claims = facts.each(of_claims, |facts, volume| {
+        let Some((ns, name)) = volume.claim.split_once('/') else { return Ok(None) };
+        let is_old = |claim: &&Claim| older(facts, claim.metadata.deletion_timestamp, ENDING);
+        let Some(claim) = facts.object::<Claim>(ns, name)?.filter(is_old) else { return Ok(None) };
+        Ok(finding(facts, claim, volume, &Keepers::of(facts.list(Some(ns), Select::all())?, name)))
+    });
     let is_bound = |volume: &VolumeRow| rows.iter().any(|row| row.volume == volume.name && row.status == "Bound");
-    let deleted = facts.volumes()?.iter().filter(|row| row.status == "Terminating" && is_ceph(&row.storage_class));
-    let Each { seen, blind } = facts.each(deleted.filter(|row| is_bound(row)), |facts, row| {
-        let volume = facts.object::<PersistentVolume>("", &row.name)?;
-        let since = volume.and_then(|volume| volume.metadata.deletion_timestamp);
-        Ok(since.filter(|since| older(facts, Some(*since), ENDING)))
-    })?;
-    let findings = seen.into_iter().filter_map(|(row, since)| Some(deleted_volume(row, since?)));
-    Ok((findings.collect(), blind))
+    let bound = volumes.iter().filter(|row| is_deleted(&row.status, &row.storage_class) && is_bound(row));
+    let volumes = facts.each(bound, |facts, row| {
+        let since = facts.object::<PersistentVolume>("", &row.name)?.and_then(|it| it.metadata.deletion_timestamp);
+        Ok(since.filter(|_| older(facts, since, ENDING)).map(|since| deleted_volume(row, since)))
+    });
+    let (claims, volumes) = both(claims, volumes)?;
+    blind.extend(claims.blind.into_iter().chain(volumes.blind));
+    Ok(claims.seen.into_iter().chain(volumes.seen).filter_map(|(_, finding)| finding).collect())
 }
 
 fn deleted_volume(row: &VolumeRow, since: Timestamp) -> Finding {
@@ -90,35 +89,6 @@ fn deleted_volume(row: &VolumeRow, since: Timestamp) -> Finding {
         .since(Some(since))
         .lacks(Some(&[]))
         .evidence([Evidence::field(&object, "metadata.deletionTimestamp", since)])
-}
-
-/// Keeps the data of a volume whatever happens to its objects.
-fn retain(volume: &str) -> String {
-    let patch = quoted(r#"{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}"#);
-    format!("kubectl patch persistentvolume {volume} -p {patch}")
-}
-
-/// A row does not tell the namespace of a claim, that of its volume does.
-fn deleted_claims(
-    facts: &Facts<'_>,
-    rows: &[ClaimRow],
-    is_ceph: &dyn Fn(&str) -> bool,
-) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
-    let deleted: Vec<&ClaimRow> =
-        rows.iter().filter(|row| row.status == "Terminating" && is_ceph(&row.storage_class)).collect();
-    if deleted.is_empty() {
-        return Ok((Vec::new(), Vec::new()));
-    }
-    let volumes = facts.volumes()?;
-    let bound = deleted.iter().filter_map(|row| volumes.iter().find(|volume| volume.name == row.volume));
-    let Each { seen, blind } = facts.each(bound, |facts, volume| {
-        let Some((ns, name)) = volume.claim.split_once('/') else { return Ok(None) };
-        let is_old = |claim: &&Claim| older(facts, claim.metadata.deletion_timestamp, ENDING);
-        let Some(claim) = facts.object::<Claim>(ns, name)?.filter(is_old) else { return Ok(None) };
-        let pods = facts.list::<Pod>(Some(ns), Select::all())?;
-        Ok(finding(facts, claim, volume, &Keepers::of(pods, name)))
-    })?;
-    Ok((seen.into_iter().filter_map(|(_, finding)| finding).collect(), blind))
 }
 
 fn finding(facts: &Facts<'_>, claim: &Claim, volume: &VolumeRow, keepers: &Keepers<'_>) -> Option<Finding> {
@@ -151,36 +121,25 @@ fn finding(facts: &Facts<'_>, claim: &Claim, volume: &VolumeRow, keepers: &Keepe
         (summary, remedy)
     } else if is_kept_by(BY_SNAPSHOTS) {
         let summary = say!("{} was deleted and does not go: a snapshot of it was begun and is not ready", object);
-        let remedy =
-            Remedy::open(say!("see why the snapshot is not made; if nobody needs it, delete the VolumeSnapshot"))
-                .command(format!("kubectl -n {ns} get volumesnapshots"));
-        (summary, remedy)
+        let cure =
+            say!("repair what keeps the snapshot from being made; if nobody needs it, delete the VolumeSnapshot");
+        (summary, or_advice(Remedy::open(cure)))
     } else {
         return None;
     };
-    let severity = if waiting.is_empty() { Severity::Warning } else { Severity::Critical };
-    let summary = if waiting.is_empty() {
-        summary
-    } else {
-        say!("{}. Until it is gone and made again {} cannot start", summary, named(waiting))
+    let (severity, summary) = match waiting.as_slice() {
+        [] => (Severity::Warning, summary),
+        _ => (Severity::Critical, say!("{}. Until it is gone and made again {} cannot start", summary, named(waiting))),
     };
-    let mut finding = Finding::new(severity, object.clone(), summary, remedy)
+    let lacks = remedy.is_proved.then_some(&[][..]);
+    let finalizers = Evidence::field(&object, "metadata.finalizers", meta.finalizers.join(", "));
+    let phase = |pod: &&Pod| Evidence::field(&ObjectRef::pod(pod), "status.phase", &pod.status.phase);
+    let finding = Finding::new(severity, object, summary, remedy)
         .also(ended.iter().chain(running).chain(waiting).take(8).map(|pod| ObjectRef::pod(pod)))
         .detail("kept")
-        .at([Place::Volume(format!("{ns}/{name}"))])
+        .at([claim_place(ns, name)])
         .since(meta.deletion_timestamp)
-        .evidence([
-            Evidence::field(&object, "metadata.finalizers", meta.finalizers.join(", ")).at(meta.deletion_timestamp)
-        ])
-        .evidence(
-            ended
-                .iter()
-                .chain(running)
-                .take(4)
-                .map(|pod| Evidence::field(&ObjectRef::pod(pod), "status.phase", &pod.status.phase)),
-        );
-    if !finding.remedy.is_open {
-        finding = finding.lacks(Some(&[]));
-    }
-    Some(finding)
+        .lacks(lacks)
+        .evidence([finalizers.at(meta.deletion_timestamp)]);
+    Some(finding.evidence(ended.iter().chain(running).take(4).map(phase)))
 }

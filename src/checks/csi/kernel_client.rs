@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::errors::Cause;
+use super::events::UNMOUNTED;
 use super::mount_failing::Failing;
 use super::way::serves;
-use super::{name_some, unmounted};
+use super::{name_some, optional};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::ceph::ceph_command;
 use crate::facts::{Facts, Gap, both};
@@ -24,33 +25,19 @@ struct Feature {
 }
 
 /// Whether the words are those of a kernel that gets no answer or cannot read the map: it says EIO then, or nothing.
-fn is_of_kernel(cause: Cause, events: &[&Event]) -> bool {
-    let says = |words: &str| events.iter().any(|event| event.message.contains(words));
-    let is_by_program = says("rbd-nbd") || says("ceph-fuse");
-    !is_by_program
-        && match cause {
-            Cause::Unreachable | Cause::Hangs => true,
-            Cause::Other => says("map failed: (5)") || says("mount error 5 "),
-            _ => false,
-        }
+fn is_of_kernel(cause: Cause, group: &[Failing<'_>]) -> bool {
+    let says = |words: &str| group.iter().flat_map(|it| &it.events).any(|event| event.message.contains(words));
+    let is_unread = cause == Cause::Other && (says("map failed: (5)") || says("mount error 5 "));
+    (is_unread || matches!(cause, Cause::Unreachable | Cause::Hangs)) && !says("rbd-nbd") && !says("ceph-fuse")
 }
 
-/// One finding for all pods that wait for it, and the groups by node and cause that they were in.
-pub(super) struct Hanging<'g, 's> {
-    pub finding: Finding,
-    pub groups: BTreeSet<&'g (&'s str, Cause)>,
-}
-
-pub(super) fn finding<'g, 's>(
+/// One finding for all pods that wait for it, whose groups are taken away.
+pub(super) fn finding(
     facts: &Facts<'_>,
-    groups: &'g BTreeMap<(&'s str, Cause), Vec<Failing<'s>>>,
+    groups: &mut BTreeMap<(&str, Cause), Vec<Failing<'_>>>,
     pools: &BTreeSet<&str>,
-) -> Result<Option<Hanging<'g, 's>>, Gap> {
-    let is_suspect = |cause: Cause, group: &[Failing<'_>]| {
-        let events: Vec<&Event> = group.iter().flat_map(|it| it.events.iter().copied()).collect();
-        is_of_kernel(cause, &events)
-    };
-    let suspects: BTreeMap<_, _> = groups.iter().filter(|((_, cause), group)| is_suspect(*cause, group)).collect();
+) -> Result<Option<Finding>, Gap> {
+    let suspects: BTreeMap<_, _> = groups.iter().filter(|((_, cause), group)| is_of_kernel(*cause, group)).collect();
     if suspects.is_empty() || facts.is_without_rook() {
         return Ok(None);
     }
@@ -59,7 +46,7 @@ pub(super) fn finding<'g, 's>(
     let pods: Vec<ObjectRef> = waiting.iter().map(|it| ObjectRef::pod(it.pod)).collect();
     let events = || waiting.iter().flat_map(|it| it.events.iter().copied());
     // That the kubelet still waits says less than what the mount said.
-    let telling = events().filter(|event| !event.message.contains(unmounted::WORDS));
+    let telling = events().filter(|event| !event.message.contains(UNMOUNTED));
     let summary = say!("{} cannot mount Ceph volumes: {}", name_some(&pods, 0), why);
     let claims = waiting.iter().flat_map(|it| &it.volumes).map(|row| row.claim.clone());
     let finding = Finding::critical(ObjectRef::cluster(facts.cluster()?), summary, remedy)
@@ -71,19 +58,15 @@ pub(super) fn finding<'g, 's>(
         .since(events().filter_map(Event::first_seen).min())
         .evidence([evidence])
         .evidence(telling.take(3).map(Evidence::event));
-    Ok(Some(Hanging { finding, groups: suspects.into_keys().collect() }))
+    groups.retain(|(_, cause), group| !is_of_kernel(*cause, group));
+    Ok(Some(finding))
 }
 
 fn feature(facts: &Facts<'_>, pools: &BTreeSet<&str>) -> Result<Option<Feature>, Gap> {
     // Who may not ask an external cluster for them is not told.
-    let read = facts.each([()], |facts, ()| {
-        let maps = both(facts.osd_dump(), facts.crush_rules());
-        both(both(facts.ceph_status(), facts.pools()), maps)
-    })?;
-    let Some((_, ((status, all), (dump, rules)))) = read.seen.first() else { return Ok(None) };
-    if !serves(status) {
-        return Ok(None);
-    }
+    let read = both(both(facts.ceph_status(), facts.pools()), both(facts.osd_dump(), facts.crush_rules()));
+    let read = optional(read)?.filter(|((status, _), _)| serves(status));
+    let Some(((_, all), (dump, rules))) = read else { return Ok(None) };
     let cluster = facts.cluster()?;
     if let Some(evidence) = read_elsewhere(dump) {
         let remedy = Remedy::proved(say!(
@@ -103,8 +86,6 @@ fn feature(facts: &Facts<'_>, pools: &BTreeSet<&str>) -> Result<Option<Feature>,
         "Give pool {} a CRUSH rule without MSR steps, for a coded pool one of a profile without crush-osds-per-failure-domain: its data then moves. Or mount without the kernel: a StorageClass with mounter fuse (CephFS) or rbd-nbd (RBD)",
         name
     ))
-    .command(ceph_command(cluster, &format!("osd crush rule dump {rule_name}")))
-    .command(ceph_command(cluster, "osd crush rule ls"))
     .later("with such a rule, if data may move now", &ceph_command(cluster, &format!("osd pool set {} crush_rule <rule>", crate::shell::quoted(name))));
     let why = say!(
         "pool {} has the CRUSH rule {} of the kind MSR, which the Ceph client of the Linux kernel does not know",

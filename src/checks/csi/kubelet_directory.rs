@@ -7,30 +7,26 @@ use crate::objects::kube::{CsiNode, DaemonSet, Node, PodSpec};
 
 pub(super) const REGISTRAR: &str = "driver-registrar";
 
-/// What of a node shows its distribution.
-type Sign = fn(&Node) -> Option<Evidence>;
-
-/// Distributions whose kubelet has a root directory of its own, by what their nodes show. All others have
-/// `/var/lib/kubelet`, k3s since v0.10.
-const DISTRIBUTIONS: &[(Sign, &str)] =
-    &[(k0s, "/var/lib/k0s/kubelet"), (microk8s, "/var/snap/microk8s/common/var/lib/kubelet")];
-
-fn k0s(node: &Node) -> Option<Evidence> {
-    let version = &node.status.node_info.kubelet_version;
-    let object = ObjectRef::of::<Node>(&node.metadata);
-    version.contains("+k0s").then(|| Evidence::field(&object, "status.nodeInfo.kubeletVersion", version))
+/// The root directory of the kubelet, where the distribution has one of its own, and what of the node shows that. All others
+/// have `/var/lib/kubelet`, k3s since v0.10.
+fn by_distribution(node: &Node) -> Option<(&'static str, Evidence)> {
+    const MICROK8S: &str = "microk8s.io/cluster";
+    let (object, version) = (ObjectRef::node(&node.metadata.name), &node.status.node_info.kubelet_version);
+    if version.contains("+k0s") {
+        return Some(("/var/lib/k0s/kubelet", Evidence::field(&object, "status.nodeInfo.kubeletVersion", version)));
+    }
+    let label = Evidence::field(&object, format!("metadata.labels[{MICROK8S}]"), node.metadata.labels.get(MICROK8S)?);
+    Some(("/var/snap/microk8s/common/var/lib/kubelet", label))
 }
 
-fn microk8s(node: &Node) -> Option<Evidence> {
-    let label = "microk8s.io/cluster";
-    let value = node.metadata.labels.get(label)?;
-    Some(Evidence::field(&ObjectRef::of::<Node>(&node.metadata), format!("metadata.labels[{label}]"), value))
+/// Where a node plugin offers its socket.
+pub(super) fn socket(template: &PodSpec) -> Option<&str> {
+    template.containers.iter().find_map(|container| container.flag("--kubelet-registration-path"))
 }
 
 /// The kubelet's root directory as the template of a node plugin has it: the sockets lie in `plugins` below it.
 pub(super) fn offered(template: &PodSpec) -> Option<&str> {
-    let flag = |container| crate::objects::kube::Container::flag(container, "--kubelet-registration-path");
-    Some(template.containers.iter().find_map(flag)?.split_once("/plugins/")?.0)
+    Some(socket(template)?.split_once("/plugins/")?.0)
 }
 
 /// The line after which the kubelet should have asked for the driver, and did not.
@@ -49,21 +45,15 @@ pub(super) fn wanted(
     csi_node: &CsiNode,
     plugin: &Plugin<'_>,
 ) -> Result<Option<(String, Evidence)>, Gap> {
-    let offered = offered(&plugin.template.spec);
-    let is_known = |path: &str| {
-        let driver = path.split_once("/plugins/").and_then(|(_, rest)| rest.split('/').next());
-        csi_node.spec.drivers.iter().any(|known| Some(known.name.as_str()) == driver)
-    };
     let brother = facts.daemon_sets()?.iter().find_map(|other| {
-        let containers = &other.spec.template.spec.containers;
-        let path =
-            containers.iter().find_map(|it| it.flag("--kubelet-registration-path")).filter(|path| is_known(path))?;
-        let directory = path.split_once("/plugins/")?.0;
+        let path = socket(&other.spec.template.spec)?;
+        let (directory, below) = path.split_once("/plugins/")?;
+        csi_node.spec.drivers.iter().find(|known| below.split('/').next() == Some(&known.name))?;
         let object = ObjectRef::of::<DaemonSet>(&other.metadata);
-        Some((directory.to_owned(), Evidence::field(&object, "--kubelet-registration-path (registered)", path)))
+        Some((directory, Evidence::field(&object, "--kubelet-registration-path (registered)", path)))
     });
-    let by_kind = || DISTRIBUTIONS.iter().find_map(|(is_it, directory)| Some(((*directory).to_owned(), is_it(node)?)));
-    Ok(brother.or_else(by_kind).filter(|(directory, _)| Some(directory.as_str()) != offered))
+    let found = brother.or_else(|| by_distribution(node));
+    Ok(found.filter(|it| Some(it.0) != offered(&plugin.template.spec)).map(|(directory, how)| (directory.into(), how)))
 }
 
 #[cfg(test)]
@@ -81,8 +71,7 @@ mod tests {
         ] {
             let node = json!({"metadata": {"labels": labels}, "status": {"nodeInfo": {"kubeletVersion": version}}});
             let node: Node = serde_json::from_value(node).unwrap();
-            let found = DISTRIBUTIONS.iter().find(|(is_it, _)| is_it(&node).is_some()).map(|(_, directory)| *directory);
-            assert_eq!(found, expected, "{version}");
+            assert_eq!(by_distribution(&node).map(|(directory, _)| directory), expected, "{version}");
         }
     }
 }

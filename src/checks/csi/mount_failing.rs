@@ -1,21 +1,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::SignedDuration;
-
 use super::errors::Cause;
+use super::events::{UNMOUNTED, current, subject, unmounted, volume_of};
 use super::{
-    by_hand, ceph_classes, class_objects, driver_object, filesystem, is_ceph_driver, is_young, kernel_client,
-    mount_options, name_some, old_address, unmounted, used_twice, way,
+    about, by_hand, ceph_classes, class_objects, driver_object, filesystem, grouped, is_ceph_driver, is_young,
+    kernel_client, mount_options, name_some, old_address, used_twice, way,
 };
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::facts::tables::{AttachmentRow, VolumeRow};
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Unknown, both};
-use crate::objects::kube::{Claim, Event, Pod, StorageClass};
+use crate::objects::kube::{Claim, Event, Pod};
 use crate::say;
-
-/// Events live for an hour; an older one says nothing of now. The kubelet tries again every two minutes.
-const CURRENT: SignedDuration = SignedDuration::from_mins(15);
 
 check! {
     /// # What it looks at
@@ -72,29 +68,24 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
     let attachments = facts.attachments()?;
     // A volume that another pod uses is CSI012's.
     let attaches = attaches.iter().filter(|event| !event.message.contains("Multi-Attach error"));
-    let is_current = |event: &&Event| event.last_seen().is_some_and(|seen| facts.now().duration_since(seen) <= CURRENT);
-    let current: Vec<&Event> = mounts.iter().chain(attaches).filter(is_current).collect();
+    let told: Vec<&Event> = current(facts, mounts.iter().chain(attaches)).collect();
     let has_class = |row: &VolumeRow| classes.contains_key(row.storage_class.as_str());
-    let others = unique(current.iter().filter_map(|event| volume(event, volumes)).filter(|row| !has_class(row)));
+    let others = unique(told.iter().filter_map(|event| volume_of(event, volumes)).filter(|row| !has_class(row)));
     let mut blind = Vec::new();
     let of_hand = by_hand::drivers(facts, others.into_iter().map(|row| row.name.as_str()), &mut blind)?;
     let of_ceph = |row: &&VolumeRow| has_class(row) || of_hand.contains_key(row.name.as_str());
     let is_ceph = |event: &Event| {
-        let is_told_by_pod = event.message.contains(unmounted::WORDS);
-        is_told_by_pod || volume(event, volumes).filter(of_ceph).is_some() || names_driver(&event.message)
+        let is_told_by_pod = event.message.contains(UNMOUNTED);
+        is_told_by_pod || volume_of(event, volumes).filter(of_ceph).is_some() || names_driver(&event.message)
     };
-    let mut by_pod: BTreeMap<(&str, &str), Vec<&Event>> = BTreeMap::new();
-    for event in current.into_iter().filter(|event| is_ceph(event)) {
-        let about = &event.involved_object;
-        by_pod.entry((&about.namespace, &about.name)).or_default().push(event);
-    }
+    let by_pod = grouped(told.into_iter().filter(|event| is_ceph(event)).map(|event| (subject(event), event)));
     let unopened = by_pod.len().saturating_sub(OPEN_AT_MOST);
     let pods = facts.each(by_pod, |facts, ((ns, name), events)| {
         let Some(pod) = facts.object::<Pod>(ns, name)?.filter(|pod| waits(pod)) else { return Ok(None) };
-        let waited_for = events.iter().flat_map(|event| unmounted::volumes(pod, &event.message, volumes));
+        let waited_for = events.iter().flat_map(|event| unmounted(pod, &event.message, volumes));
         let waited_for = unique(waited_for.filter(of_ceph));
         // One that a mount is tried of is here.
-        let named = unique(events.iter().filter_map(|event| volume(event, volumes)).filter(of_ceph));
+        let named = unique(events.iter().filter_map(|event| volume_of(event, volumes)).filter(of_ceph));
         let kept =
             facts.each(waited_for.iter().copied(), |facts, row| is_kept_elsewhere(facts, pod, row, attachments))?;
         let is_free = !named.is_empty() || kept.seen.is_empty() || kept.seen.iter().any(|(_, is_kept)| !is_kept);
@@ -117,42 +108,30 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let (Mounts { groups, blind, unopened, of_hand }, classes) = both(failing_mounts(facts), ceph_classes(facts))?;
+    let (Mounts { mut groups, blind, unopened, of_hand }, classes) = both(failing_mounts(facts), ceph_classes(facts))?;
     let ns = &facts.cluster()?.ns;
-    let wanted =
-        groups.values().flatten().flat_map(|it| &it.volumes).filter_map(|row| classes.get(row.storage_class.as_str()));
+    let class_of = |row: &&VolumeRow| classes.get(row.storage_class.as_str()).copied();
+    let wanted = groups.values().flatten().flat_map(|it| &it.volumes).filter_map(class_of);
     let pools = wanted.flat_map(|class| ["pool", "dataPool"].iter().filter_map(|key| class.parameters.get(*key)));
-    let of_kernel = kernel_client::finding(facts, &groups, &pools.map(String::as_str).collect())?;
-    let (of_kernel, told) = of_kernel.map(|hanging| (hanging.finding, hanging.groups)).unzip();
-    let mut findings: Vec<Finding> = of_kernel.into_iter().collect();
+    let pools = pools.map(String::as_str).collect();
+    let mut findings = Vec::from_iter(kernel_client::finding(facts, &mut groups, &pools)?);
     for (key @ (node, cause), group) in &groups {
-        if told.as_ref().is_some_and(|told| told.contains(key)) {
-            continue;
-        }
-        let of_class = |row: &&VolumeRow| filesystem(ns, classes.get(row.storage_class.as_str())?);
-        let filesystems = group.iter().flat_map(|failing| failing.volumes.iter().filter_map(of_class));
         let rows: Vec<&VolumeRow> = group.iter().flat_map(|failing| failing.volumes.iter().copied()).collect();
-        let of_volumes: Vec<&StorageClass> =
-            rows.iter().filter_map(|row| classes.get(row.storage_class.as_str()).copied()).collect();
-        let mut drivers: BTreeSet<&str> = of_volumes.iter().map(|class| class.provisioner.as_str()).collect();
+        let messages = || group.iter().flat_map(|failing| &failing.events).map(|event| event.message.as_str());
+        let of_volumes = || rows.iter().filter_map(class_of);
+        let mut drivers: BTreeSet<&str> = of_volumes().map(|class| class.provisioner.as_str()).collect();
         drivers.extend(rows.iter().filter_map(|row| of_hand.get(row.name.as_str()).copied()));
         // A volume may be of an older driver than its class names now.
-        drivers.extend(
-            group
-                .iter()
-                .flat_map(|it| &it.events)
-                .flat_map(|event| words(&event.message))
-                .filter(|it| is_ceph_driver(it)),
-        );
-        let pools = of_volumes.iter().filter_map(|class| class.parameters.get("pool"));
-        let pools: Vec<Place> = pools.map(|pool| Place::Pool(pool.clone())).collect();
+        drivers.extend(messages().flat_map(words).filter(|it| is_ceph_driver(it)));
         // Of several drivers it is not known whose plugin is at fault.
         let driver = drivers.first().copied().filter(|_| drivers.len() == 1).unwrap_or_default();
         let Some(finding) = finding(facts.cluster()?, driver, *key, group, unopened) else { continue };
-        let finding = finding.also(filesystems).also(class_objects(of_volumes));
-        let finding = finding.also(drivers.into_iter().map(driver_object)).at(pools);
-        let said: String =
-            group.iter().flat_map(|failing| &failing.events).map(|event| event.message.as_str()).collect();
+        let finding = finding
+            .also(of_volumes().filter_map(|class| filesystem(ns, class)))
+            .also(class_objects(of_volumes()))
+            .also(drivers.into_iter().map(driver_object))
+            .at(of_volumes().filter_map(|class| class.parameters.get("pool").cloned()).map(Place::Pool));
+        let said: String = messages().collect();
         let finding = mount_options::explain(facts, &rows, &said, finding)?;
         let finding = match rows.iter().find(|row| of_hand.contains_key(row.name.as_str())) {
             Some(row) => by_hand::explain(facts, row, &said, finding)?,
@@ -189,13 +168,6 @@ fn unique<'v>(rows: impl Iterator<Item = &'v VolumeRow>) -> Vec<&'v VolumeRow> {
     rows.into_values().collect()
 }
 
-/// The volume that the message quotes: `failed for volume "pvc-…" : …`.
-fn volume<'v>(event: &Event, volumes: &'v [VolumeRow]) -> Option<&'v VolumeRow> {
-    let (_, rest) = event.message.split_once("for volume \"")?;
-    let (name, _) = rest.split_once('"')?;
-    volumes.iter().find(|row| row.name == name)
-}
-
 /// A volume without a CSI driver is mounted by the kubelet itself, as `-t ceph` or with `rbd`.
 fn names_driver(message: &str) -> bool {
     let is_of_kubelet = message.contains(" -t ceph ") || message.contains("CephFS: mount failed");
@@ -220,22 +192,16 @@ fn finding(
     unopened: usize,
 ) -> Option<Finding> {
     let objects: Vec<ObjectRef> = group.iter().map(|failing| ObjectRef::pod(failing.pod)).collect();
-    let (first, rest) = objects.split_first()?;
+
     let events = || group.iter().flat_map(|failing| failing.events.iter().copied());
     let names = name_some(&objects, unopened);
     let telling = || events().filter(|event| Cause::of(&event.message) == cause);
-    let why = telling().next().map_or_else(|| cause.words(), |event| cause.told(&event.message));
-    let summary = say!("{} on {} cannot mount Ceph volumes: {}", names, node, why);
-    let look = format!("kubectl -n {} describe pod {}", first.namespace, first.name);
-    let remedy = cause.remedy(cluster, driver, Some(node), look);
+    let summary = say!("{} on {} cannot mount Ceph volumes: {}", names, node, cause.told(&telling().next()?.message));
     let claims = group.iter().flat_map(|failing| &failing.volumes).map(|row| row.claim.clone());
-    Some(
-        Finding::critical(first.clone(), summary, remedy)
-            .also(rest.iter().cloned())
-            .at([Place::node(node)])
-            .at(claims.filter(|claim| !claim.is_empty()).map(Place::Volume))
-            .lacks(cause.lacks())
-            .since(events().filter_map(Event::first_seen).min())
-            .evidence(telling().take(4).map(Evidence::event)),
-    )
+    let finding = about(Severity::Critical, &objects, summary, cause.remedy(cluster, driver, Some(node)))?
+        .at([Place::node(node)])
+        .at(claims.filter(|claim| !claim.is_empty()).map(Place::Volume))
+        .lacks(cause.lacks())
+        .since(events().filter_map(Event::first_seen).min());
+    Some(finding.evidence(telling().take(4).map(Evidence::event)))
 }

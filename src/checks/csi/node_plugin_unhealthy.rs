@@ -1,8 +1,8 @@
-use std::collections::BTreeMap;
-
 use super::alone::beside_rook;
 use super::ports::meant_for;
-use super::{Plugin, is_auxiliary, may_pass, not_ready, not_ready_since, plugins, refused_pods};
+use super::{
+    Plugin, grouped, is_auxiliary, is_lost, may_pass, not_ready, not_ready_since, or_advice, plugins, refused_pods,
+};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity};
 use crate::facts::tables::PodRow;
@@ -45,46 +45,35 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if node_plugins.is_empty() && others.seen.is_empty() && others.blind.is_empty() {
         return Ok(Answered::NotApplicable("there is no node plugin of a Ceph CSI driver"));
     }
-    let is_lost = |name: &str| nodes.iter().any(|node| node.name == name && !node.is_ready());
+
     let own = rows.iter().filter_map(|row| Some((*node_plugins.iter().find(|plugin| plugin.owns(row))?, row)));
     let others_rows = others.seen.iter().flat_map(|(plugin, rows)| rows.iter().map(|row| (*plugin, row)));
     let all = own.chain(others_rows.filter(|(plugin, row)| plugin.owns(row)));
-    let suspects: Vec<(Plugin<'_>, &PodRow)> = all.filter(|(_, row)| !row.is_well() && !is_lost(&row.node)).collect();
+    let suspects: Vec<(Plugin<'_>, &PodRow)> =
+        all.filter(|(_, row)| !row.is_well() && !is_lost(nodes, &row.node)).collect();
     let pods = facts.each(suspects, |facts, (plugin, row)| facts.pod(&plugin.metadata.namespace, &row.name))?;
-    let mut failing: BTreeMap<(&str, &str), Vec<Failing<'_>>> = BTreeMap::new();
-    for ((plugin, row), pod) in pods.seen {
-        let node = if row.node.is_empty() { meant_for(pod).unwrap_or_default() } else { &row.node };
-        if !is_lost(node) && !may_pass(facts, pod) {
-            failing.entry((&plugin.metadata.namespace, &plugin.metadata.name)).or_default().push(Failing {
-                plugin,
-                row,
-                pod,
-                node,
-            });
-        }
-    }
+    let failing =
+        pods.seen.into_iter().filter(|((_, row), pod)| !is_lost(nodes, node_of(row, pod)) && !may_pass(facts, pod));
+    let failing = failing.map(|((it, row), pod)| ((&it.metadata.namespace, &it.metadata.name), (it, (row, pod))));
     let mut findings = Vec::new();
-    for group in failing.values() {
-        let Some(Failing { plugin, .. }) = group.first() else { continue };
-        let of_it: Vec<(&PodRow, &Pod)> = group.iter().map(|it| (it.row, it.pod)).collect();
+    for group in grouped(failing).into_values() {
+        let (plugin, of_it): (Vec<Plugin<'_>>, Vec<_>) = group.into_iter().unzip();
+        let Some(plugin) = plugin.first() else { continue };
         match refused_pods::finding(facts, plugin, &of_it)? {
             Some(refused) => findings.push(refused),
-            None => findings.extend(group.iter().map(|it| finding(&it.plugin, it.row, it.pod, it.node))),
+            None => findings.extend(of_it.iter().map(|(row, pod)| finding(plugin, row, pod))),
         }
     }
     Ok(Answered::judged(findings).blind(pods.blind).blind(others.blind))
 }
 
-/// A pod of a node plugin that fails, and the node that it serves or should.
-struct Failing<'s> {
-    plugin: Plugin<'s>,
-    row: &'s PodRow,
-    pod: &'s Pod,
-    node: &'s str,
+/// The node that a pod serves, or should.
+fn node_of<'s>(row: &'s PodRow, pod: &'s Pod) -> &'s str {
+    if row.node.is_empty() { meant_for(pod).unwrap_or_default() } else { &row.node }
 }
 
-fn finding(plugin: &Plugin<'_>, row: &PodRow, pod: &Pod, node: &str) -> Finding {
-    let ns = &plugin.metadata.namespace;
+fn finding(plugin: &Plugin<'_>, row: &PodRow, pod: &Pod) -> Finding {
+    let (ns, node) = (&plugin.metadata.namespace, node_of(row, pod));
     let idle = not_ready(pod);
     let names = listed(idle.iter().map(|(container, _)| &container.name));
     let mounts = !idle.is_empty() && idle.iter().all(|(container, _)| is_auxiliary(&container.name));
@@ -100,20 +89,15 @@ fn finding(plugin: &Plugin<'_>, row: &PodRow, pod: &Pod, node: &str) -> Finding 
         );
         (Severity::Critical, summary)
     };
-    let remedy = Remedy::open(say!("see why the pod is not ready; the driver registers itself once it is"))
-        .command(format!("kubectl -n {ns} describe pod {}", row.name));
-    Finding::new(severity, pod_object(plugin, row, node), summary, remedy)
-        .at((!node.is_empty()).then(|| Place::node(node)))
+    let remedy =
+        Remedy::open(say!("repair what keeps the pod from being ready; the driver registers itself once it is"));
+    let object = plugin.pod_object(&PodRow { node: node.to_owned(), ..row.clone() });
+    Finding::new(severity, object, summary, or_advice(remedy))
+        .at([Place::node(node)])
         .since(not_ready_since(pod))
         .evidence([Evidence::pod_row(row, ns)])
         .evidence(idle.iter().filter_map(|(container, status)| {
             let reason = status.map(|status| status.waiting_reason()).filter(|reason| !reason.is_empty())?;
             Some(Evidence::field(&plugin.pod_object(row), format!("container {}", container.name), reason))
         }))
-}
-
-fn pod_object(plugin: &Plugin<'_>, row: &PodRow, node: &str) -> crate::check::ObjectRef {
-    let object = plugin.pod_object(row);
-    let stable = (!node.is_empty()).then(|| format!("{}@{node}", plugin.metadata.name));
-    crate::check::ObjectRef { stable: stable.or(object.stable.clone()), ..object }
 }

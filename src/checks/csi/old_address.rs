@@ -5,6 +5,7 @@ use std::net::IpAddr;
 
 use serde_json::Value;
 
+use super::{optional, or_advice, retain};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::facts::tables::{PodRow, VolumeRow};
 use crate::facts::{Facts, Gap, Select, both, kinds};
@@ -12,7 +13,6 @@ use crate::lang::listed;
 use crate::objects::ceph::{Address, host};
 use crate::objects::kube::{PersistentVolume, Service};
 use crate::say;
-use crate::shell::quoted;
 
 /// Who is meant by the addresses of a volume.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -22,18 +22,10 @@ enum Kind {
     Monitors,
 }
 
-const KINDS: [Kind; 3] = [Kind::NvmeOf, Kind::Nfs, Kind::Monitors];
+/// By the key of `volumeAttributes` and of the parameters of a StorageClass.
+const KINDS: [(&str, Kind); 3] = [("listeners", Kind::NvmeOf), ("server", Kind::Nfs), ("monitors", Kind::Monitors)];
 
 impl Kind {
-    /// The key of `volumeAttributes` and of the parameters of a StorageClass.
-    fn key(self) -> &'static str {
-        match self {
-            Self::NvmeOf => "listeners",
-            Self::Nfs => "server",
-            Self::Monitors => "monitors",
-        }
-    }
-
     /// What the names of its pods and Services begin with.
     fn prefix(self) -> &'static str {
         match self {
@@ -43,11 +35,15 @@ impl Kind {
         }
     }
 
-    fn words(self) -> Text {
+    /// What it is called, and what the class has to say in place of its address.
+    fn words(self) -> (Text, Text) {
         match self {
-            Self::NvmeOf => say!("the NVMe-oF gateway"),
-            Self::Nfs => say!("the NFS server"),
-            Self::Monitors => say!("the monitors"),
+            Self::NvmeOf => (
+                say!("the NVMe-oF gateway"),
+                say!("listeners that have only the hostname of each gateway, and no address"),
+            ),
+            Self::Nfs => (say!("the NFS server"), say!("the name of the Service of the NFS server as server")),
+            Self::Monitors => (say!("the monitors"), say!("clusterID in place of monitors")),
         }
     }
 
@@ -65,15 +61,6 @@ impl Kind {
         let addresses = listeners.as_array().into_iter().flatten().filter_map(|it| it.get("address")?.as_str());
         addresses.filter(|address| !address.is_empty()).map(str::to_owned).collect()
     }
-
-    /// What the class has to say in place of it.
-    fn instead(self) -> Text {
-        match self {
-            Self::NvmeOf => say!("listeners that have only the hostname of each gateway, and no address"),
-            Self::Nfs => say!("the name of the Service of the NFS server as server"),
-            Self::Monitors => say!("clusterID in place of monitors"),
-        }
-    }
 }
 
 /// IPv6 without brackets has colons and no port.
@@ -86,20 +73,22 @@ pub(super) fn explain(facts: &Facts<'_>, rows: &[&VolumeRow], finding: Finding) 
     let Some(row) = rows.first().filter(|_| !facts.is_without_rook()) else { return Ok(finding) };
     let Some(volume) = facts.object::<PersistentVolume>("", &row.name)? else { return Ok(finding) };
     let attributes = &volume.spec.csi.volume_attributes;
-    let named = KINDS.iter().find_map(|kind| Some((*kind, kind.addresses(attributes.get(kind.key())?))));
-    let Some((kind, named)) = named.filter(|(_, named)| !named.is_empty()) else { return Ok(finding) };
+    let Some((key, kind, value)) = KINDS.iter().find_map(|(key, kind)| Some((key, *kind, attributes.get(*key)?)))
+    else {
+        return Ok(finding);
+    };
+    let named = kind.addresses(value);
     let Some(now) = present(facts, kind)? else { return Ok(finding) };
     let is_gone = |name: &String| {
         let is_of_rook = is_address(name) || name.starts_with(kind.prefix());
         is_of_rook && !now.all.contains(if is_address(name) { name.as_str() } else { first_label(name) })
     };
-    if !named.iter().all(is_gone) {
+    if named.is_empty() || !named.iter().all(is_gone) {
         return Ok(finding);
     }
     let (name, class) = (&volume.metadata.name, &row.storage_class);
     let object = ObjectRef::of::<PersistentVolume>(&volume.metadata);
-    let field = format!("spec.csi.volumeAttributes.{}", kind.key());
-    let told = Evidence::field(&object, field, attributes.get(kind.key()).map_or("", |value| value.trim()));
+    let told = Evidence::field(&object, format!("spec.csi.volumeAttributes.{key}"), value.trim());
     // An address may be that of a server elsewhere; the name of a Service that Rook makes is not.
     let server = named.iter().find_map(|named| kind.server(first_label(named)));
     let is_its = |other: &&String| server.is_none_or(|server| kind.server(other) == Some(server));
@@ -117,27 +106,27 @@ pub(super) fn explain(facts: &Facts<'_>, rows: &[&VolumeRow], finding: Finding) 
         let remedy = Remedy::proved(say!(
             "Create {} again with the same name: clients then find it as before. The data lies in Ceph and not in it",
             server
-        ))
-        .command(format!("kubectl -n {ns} get cephnfs"));
-        return Ok(Finding { summary, remedy, ..finding }.also([server]).evidence([told]).lacks(Some(&[])));
+        ));
+        return Ok(Finding { summary, remedy: or_advice(remedy), ..finding }
+            .also([server])
+            .evidence([told])
+            .lacks(Some(&[])));
     }
+    let (who, instead) = kind.words();
     let summary = say!(
         "volume {} ({}) cannot be mounted: it names {}, an old address of {}, now at {}",
         name,
         row.claim,
         listed(&named),
-        kind.words(),
+        who,
         listed(&present)
     );
     let remedy = Remedy::proved(say!(
         "Recreate the StorageClass {} with {}: its fields cannot be changed, and no volume is affected. This volume keeps the old address. Set its reclaim policy to Retain, save its manifest and that of its claim, delete both objects, and create them again with the new address and the same volumeHandle: its data stays untouched",
         class,
-        kind.instead()
+        instead
     ))
-    .command(format!(
-        "kubectl patch persistentvolume {name} -p {}",
-        quoted(r#"{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}"#)
-    ))
+    .command(retain(name))
     .command(format!("kubectl get persistentvolume {name} -o yaml > {name}.yaml"))
     .command(format!("kubectl get storageclass {class} -o yaml > {class}.yaml"));
     Ok(Finding { summary, remedy, ..finding }.evidence([told]).lacks(Some(&[])))
@@ -160,11 +149,9 @@ struct Present {
 
 /// None where they cannot be read.
 fn present(facts: &Facts<'_>, kind: Kind) -> Result<Option<Present>, Gap> {
-    let read = facts.each([()], |facts, ()| {
-        let ns = &facts.cluster()?.ns;
-        both(both(facts.nodes(), facts.gateway_pods()), facts.list::<Service>(Some(ns), Select::all()))
-    })?;
-    let Some((_, ((nodes, pods), services))) = read.seen.first() else { return Ok(None) };
+    let services = facts.list::<Service>(Some(&facts.cluster()?.ns), Select::all());
+    let read = optional(both(both(facts.nodes(), facts.gateway_pods()), services))?;
+    let Some(((nodes, pods), services)) = read else { return Ok(None) };
     let own: BTreeSet<String> = match kind {
         Kind::NvmeOf => {
             let serves = |row: &&PodRow| row.name.starts_with(kind.prefix()) && is_address(&row.ip);
@@ -176,7 +163,7 @@ fn present(facts: &Facts<'_>, kind: Kind) -> Result<Option<Present>, Gap> {
             names.filter(|name| name.starts_with(kind.prefix())).cloned().collect()
         }
         Kind::Monitors => {
-            let Some((_, status)) = facts.each([()], |facts, ()| facts.quorum_status())?.seen.pop() else {
+            let Some(status) = optional(facts.quorum_status())? else {
                 return Ok(None);
             };
             let addresses = status.monmap.mons.iter().flat_map(|mon| &mon.public_addrs.addrvec);

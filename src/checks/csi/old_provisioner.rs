@@ -1,9 +1,10 @@
 //! StorageClasses of the FlexVolume driver, which Rook had before CSI: nobody makes volumes for them any more.
 
 use super::is_young;
+use super::provisioning_failing::claims_named;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::tables::ClaimRow;
-use crate::facts::{Facts, Gap, Select, Unknown};
+use crate::facts::{Facts, Gap, Unknown};
 use crate::objects::kube::{Claim, StorageClass};
 use crate::say;
 use crate::shell::quoted;
@@ -18,9 +19,7 @@ pub(super) fn findings(facts: &Facts<'_>, claims: &[ClaimRow], blind: &mut Vec<U
     let waits =
         |class: &StorageClass, row: &&ClaimRow| row.status == "Pending" && row.storage_class == class.metadata.name;
     let waiting = old.filter_map(|class| Some((class, claims.iter().find(|row| waits(class, row))?)));
-    let read = facts.each(waiting, |facts, (_, row)| {
-        facts.list::<Claim>(None, Select::field(format!("metadata.name={}", row.name)))
-    })?;
+    let read = facts.each(waiting, |facts, (_, row)| claims_named(facts, &row.name))?;
     blind.extend(read.blind);
     let is_old = |claim: &Claim| !is_young(facts, claim.metadata.creation_timestamp);
     let found = read.seen.iter().filter(|(_, claims)| claims.iter().any(is_old));
@@ -43,8 +42,7 @@ fn finding(operator_ns: &str, class: &StorageClass, first: &ClaimRow, count: usi
         "delete the StorageClass and make it anew for the CSI driver {}, with clusterID, pool and secrets as in csi/rbd/storageclass.yaml of the installed Rook release; the claims that wait are then served. No volume that exists is touched by this",
         driver
     ))
-    .command(format!("kubectl get storageclass {} -o yaml", quoted(name)))
-    .command(format!("kubectl delete storageclass {}", quoted(name)));
+    .command(format!("kubectl get storageclass {0} -o yaml > {0}.yaml && kubectl delete storageclass {0}", quoted(name)));
     let object = ObjectRef::of::<StorageClass>(&class.metadata);
     let evidence = Evidence::field(&object, "provisioner", &class.provisioner);
     Finding::warning(object, summary, remedy).detail("flex").evidence([evidence])

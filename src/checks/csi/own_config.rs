@@ -1,16 +1,15 @@
 //! The file that tells drivers without Rook where Ceph is: nobody writes it but a person.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use super::cluster_config_stale::{Entry, entries};
-use super::{Plugin, ceph_classes, class_objects, driver_object};
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
+use super::cluster_config_stale::{Entry, by_id, entries, of_id, unusable};
+use super::{Plugin, ceph_classes, class_objects};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, kinds, masked};
 use crate::lang::listed;
 use crate::objects::address::is_masked_name;
 use crate::objects::kube::{ConfigMap, StorageClass};
 use crate::say;
-use crate::state::State;
 
 /// Where ceph-csi looks for the file, and what it is called there (`internal/util/csiconfig.go`).
 const FOLDER: &str = "/etc/ceph-csi-config";
@@ -31,7 +30,7 @@ pub(super) fn judged(facts: &Facts<'_>, plugins: &[Plugin<'_>]) -> Result<Answer
         match entries(map, KEY) {
             Ok(entries) => findings.extend(of_classes(&object, &entries, classes)),
             Err(_) if is_hidden() => blind.push(masked(kinds::CONFIG_MAP, ns, name)),
-            Err(why) => findings.push(unusable(object, map.is_some(), &why)),
+            Err(why) => findings.push(unusable(object.clone(), KEY, map, &why, remedy(&object))),
         }
     }
     Ok(Answered::judged(findings).blind(blind))
@@ -46,18 +45,6 @@ fn mounted<'s>(plugin: &Plugin<'s>) -> Option<&'s str> {
     volume.config_map.as_ref().map(|map| map.name.as_str())
 }
 
-fn unusable(object: ObjectRef, is_there: bool, why: &Text) -> Finding {
-    let summary = say!(
-        "the drivers' configuration {} is unusable: a CSI pod that starts now hangs or refuses every volume",
-        object
-    );
-    let evidence = Evidence::field(&object, format!("data.{KEY}"), why.english());
-    let finding = if is_there { Finding::critical } else { Finding::warning };
-    let finding = finding(object.clone(), summary, remedy(&object)).evidence([evidence]);
-    // Pods that run keep what they mounted; one that waits for it is a finding of its own.
-    if is_there { finding } else { finding.denies(State::Existence) }
-}
-
 fn remedy(object: &ObjectRef) -> Remedy {
     let (ns, name) = (&object.namespace, &object.name);
     Remedy::proved(say!(
@@ -65,9 +52,8 @@ fn remedy(object: &ObjectRef) -> Remedy {
         KEY,
         object
     ))
-    .command("ceph fsid")
-    .command("ceph mon dump")
-    .command(format!("kubectl -n {ns} get configmap {name} -o yaml"))
+    .later("on the Ceph cluster, for its fsid and its monitors", "ceph mon dump")
+    .later("without Helm", &format!("kubectl -n {ns} edit configmap {name}"))
 }
 
 /// Classes whose clusterID stands for no monitors, by that ID.
@@ -76,16 +62,8 @@ fn of_classes<'c>(
     entries: &[Entry],
     classes: impl Iterator<Item = &'c StorageClass>,
 ) -> Vec<Finding> {
-    let mut by_id: BTreeMap<&str, Vec<&StorageClass>> = BTreeMap::new();
-    for class in classes {
-        if let Some(id) = class.parameters.get("clusterID").filter(|id| !id.is_empty() && !is_masked_name(id)) {
-            by_id.entry(id).or_default().push(class);
-        }
-    }
     let finding = |(id, classes): (&str, Vec<&StorageClass>)| {
-        let objects = class_objects(classes.iter().copied());
-        let (first, rest) = objects.split_first()?;
-        let names = listed(&objects);
+        let names = listed(class_objects(classes.iter().copied()));
         let (summary, seen) = match entries.iter().find(|entry| entry.id == id) {
             None if entries.iter().any(|entry| is_masked_name(&entry.id)) => return None,
             None => {
@@ -99,19 +77,10 @@ fn of_classes<'c>(
                 (summary, format!("monitors: {:?}", entry.monitors))
             }
         };
-        let remedy = remedy(object).command(format!("kubectl get storageclass {} -o yaml", first.name));
-        let finding = Finding::warning(first.clone(), summary, remedy)
-            .also(rest.iter().cloned())
-            .also(classes.first().map(|class| driver_object(&class.provisioner)))
-            .also([object.clone()])
-            .detail(id)
-            .evidence([
-                Evidence::field(first, "parameters.clusterID", id),
-                Evidence::field(object, format!("data.{KEY}"), seen),
-            ]);
-        Some(finding)
+        let seen = Evidence::field(object, format!("data.{KEY}"), seen);
+        Some(of_id(id, &classes, summary, remedy(object))?.also([object.clone()]).evidence([seen]))
     };
-    by_id.into_iter().filter_map(finding).collect()
+    by_id(classes).into_iter().filter(|(id, _)| !is_masked_name(id)).filter_map(finding).collect()
 }
 
 /// Nothing, or still what the example of ceph-csi has there (`deploy/csi-config-map-sample.yaml`): `<MONValue1>`.

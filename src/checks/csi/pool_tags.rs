@@ -1,9 +1,10 @@
 //! The tags by which the capabilities of CephFS users choose its pools: `tag cephfs metadata=myfs`, `tag cephfs data=myfs`.
 
+use super::optional;
 use super::provisioning_failing::Waiting;
 use crate::check::{Evidence, Finding, Place, Remedy};
 use crate::checks::ceph::ceph_command;
-use crate::facts::{Facts, Gap, Settled, both};
+use crate::facts::{Facts, Gap, both};
 use crate::lang::listed;
 use crate::objects::ceph::Pool;
 use crate::say;
@@ -13,8 +14,7 @@ const CEPHFS: &str = "cephfs";
 
 /// The pools of a filesystem without their tag, and which one that is.
 fn untagged<'s>(facts: &Facts<'s>, filesystem: &str) -> Result<Vec<(&'s Pool, &'static str)>, Gap> {
-    let (pools, dump) = both(facts.pools().settled(), facts.fs_dump().settled())?;
-    let (Ok(pools), Ok(dump)) = (pools, dump) else { return Ok(Vec::new()) };
+    let Some((pools, dump)) = optional(both(facts.pools(), facts.fs_dump()))? else { return Ok(Vec::new()) };
     let maps = dump.filesystems.iter().map(|entry| &entry.mdsmap).filter(|map| map.fs_name == filesystem);
     let wanted = maps.flat_map(|map| {
         let data = map.data_pools.iter().map(|pool| (*pool, "data"));

@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 
 use super::clash::Clash;
-use super::{Plugin, plugins};
+use super::{Plugin, grouped, plugins};
 use crate::check::{Evidence, ObjectRef, quote};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Kind, Select, Settled, Unknown, both, kinds};
+use crate::facts::{Facts, Gap, Kind, Select, Settled, Unknown, both, kinds, known};
 use crate::objects::kube::{DaemonSet, Deployment, Meta, Pod, Template, condition};
 
 /// Flags of CSI sidecars whose value is, or ends in, a port. Metrics ports are declared nowhere else.
@@ -42,11 +42,9 @@ pub(crate) struct Victim<'s> {
     pub evidence: Evidence,
 }
 
-impl Victim<'_> {
-    /// Refused by the scheduler or the kubelet; else it runs, and its listener cannot bind.
-    pub fn is_refused(&self) -> bool {
-        !self.row.placed || self.row.status == "NodePorts"
-    }
+/// Refused by the scheduler or the kubelet; else it runs, though its listener may not bind.
+fn is_refused(row: &PodRow) -> bool {
+    !row.placed || row.status == "NodePorts"
 }
 
 /// Every clash that a CSI plugin or a Ceph daemon is part of.
@@ -66,12 +64,8 @@ pub(crate) fn clashes<'s>(facts: &Facts<'s>) -> Result<Clashes<'s>, Gap> {
     blind.extend(place(facts, rivals, &mut all)?);
     blind.extend(find_refused(facts, &mut all)?);
     blind.extend(find_unbound(facts, &mut all)?);
-    let mut clashes = Vec::new();
-    for port in ports {
-        let (of_port, rest) = all.into_iter().partition(|listener| listener.port == port);
-        all = rest;
-        clashes.extend(clash(port, of_port));
-    }
+    let by_port = grouped(all.into_iter().map(|listener| (listener.port, listener)));
+    let clashes = by_port.into_iter().filter_map(|(port, listeners)| clash(port, listeners)).collect();
     Ok(Clashes { clashes, blind, taken })
 }
 
@@ -122,14 +116,9 @@ type Everyone<'s> = (Vec<Listener<'s>>, Vec<Listener<'s>>, Vec<Unknown>);
 fn everyone<'s>(facts: &Facts<'s>) -> Result<Everyone<'s>, Gap> {
     let ((plugins, rows), daemons) = both(both(plugins(facts), facts.csi_pods()), of_daemons(facts).settled())?;
     let mut all: Vec<Listener<'s>> = plugins.iter().flat_map(|plugin| of_plugin(*plugin, rows)).collect();
-    let blind = match daemons {
-        Ok(daemons) => {
-            all.extend(daemons);
-            None
-        }
-        Err(unknown) => Some(unknown),
-    };
-    Ok((all, foreign(facts, &plugins)?, blind.into_iter().collect()))
+    let mut blind = Vec::new();
+    all.extend(known(daemons, &mut blind).unwrap_or_default());
+    Ok((all, foreign(facts, &plugins)?, blind))
 }
 
 /// Finds the pods of these listeners and adds them to the others.
@@ -167,12 +156,8 @@ fn of_daemons<'s>(facts: &Facts<'s>) -> Result<Vec<Listener<'s>>, Gap> {
 
 fn of_plugin<'s>(plugin: Plugin<'s>, rows: &'s [PodRow]) -> Vec<Listener<'s>> {
     let pods: Vec<&PodRow> = rows.iter().filter(|row| plugin.owns(row)).collect();
-    let mut listeners = listeners(plugin.kind, plugin.metadata, plugin.template);
-    for listener in &mut listeners {
-        listener.plugin = Some(plugin);
-        listener.pods.clone_from(&pods);
-    }
-    listeners
+    let listeners = listeners(plugin.kind, plugin.metadata, plugin.template).into_iter();
+    listeners.map(|listener| Listener { plugin: Some(plugin), pods: pods.clone(), ..listener }).collect()
 }
 
 fn foreign<'s>(facts: &Facts<'s>, plugins: &[Plugin<'_>]) -> Result<Vec<Listener<'s>>, Gap> {
@@ -185,29 +170,14 @@ fn foreign<'s>(facts: &Facts<'s>, plugins: &[Plugin<'_>]) -> Result<Vec<Listener
 fn listeners<'s>(kind: Kind, metadata: &'s Meta, template: &'s Template) -> Vec<Listener<'s>> {
     let on_host = template.spec.host_network;
     let mut listeners: Vec<Listener<'s>> = Vec::new();
-    let mut add = |container: &'s str, port: u16, says: String, declared: bool| match listeners
-        .iter_mut()
-        .find(|listener| listener.port == port)
-    {
-        Some(known) => {
+    let mut add = |container: &'s str, port: u16, says: String, declared: bool| {
+        if let Some(known) = listeners.iter_mut().find(|listener| listener.port == port) {
             known.says.push(says);
             known.declared |= declared;
+            return;
         }
-        None => {
-            let (plugin, is_ceph, pods, victims, says) = (None, false, Vec::new(), Vec::new(), vec![says]);
-            listeners.push(Listener {
-                kind,
-                metadata,
-                plugin,
-                is_ceph,
-                container,
-                port,
-                says,
-                declared,
-                pods,
-                victims,
-            });
-        }
+        let (plugin, is_ceph, pods, victims, says) = (None, false, Vec::new(), Vec::new(), vec![says]);
+        listeners.push(Listener { kind, metadata, plugin, is_ceph, container, port, says, declared, pods, victims });
     };
     for container in &template.spec.containers {
         for port in container.ports.iter().filter(|port| matches!(port.protocol.as_str(), "" | "TCP")) {
@@ -324,11 +294,11 @@ impl<'s> Listener<'s> {
 
     /// The pods that want the port and have no node, or did not get it there.
     pub fn without(&self) -> impl Iterator<Item = &'s PodRow> {
-        self.pods.iter().copied().filter(|row| !row.placed || row.status == "NodePorts")
+        self.pods.iter().copied().filter(|row| is_refused(row))
     }
 
     pub fn is_refused(&self) -> bool {
-        self.victims.iter().any(Victim::is_refused)
+        self.victims.iter().any(|victim| is_refused(victim.row))
     }
 
     /// Whether all its pods that hold the port are Ready.
@@ -347,7 +317,7 @@ impl<'s> Listener<'s> {
     }
 
     pub fn full_name(&self) -> String {
-        format!("{} {}/{}", self.kind.kind, self.metadata.namespace, self.metadata.name)
+        self.object().to_string()
     }
 
     pub fn object(&self) -> ObjectRef {

@@ -2,12 +2,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::errors::{Cause, restart_plugin};
 use super::{
-    ceph_classes, class_missing, class_objects, copied, driver_object, filesystem, is_young, name_some,
-    old_provisioner, pool_tags, way,
+    about, ceph_classes, claim_place, class_missing, class_objects, copied, driver_object, filesystem, is_young,
+    name_some, old_provisioner, pool_tags, way,
 };
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::refusal::refusal;
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, both};
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::say;
@@ -51,11 +50,10 @@ pub(super) struct Waiting<'s> {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (rows, classes) = both(facts.claims(), ceph_classes(facts))?;
     let pending = rows.iter().filter(|row| row.status == "Pending" && classes.contains_key(row.storage_class.as_str()));
-    // A row does not say its namespace, so the claim is looked up by its name everywhere.
+
     let names: BTreeSet<&str> = pending.map(|row| row.name.as_str()).collect();
     let unopened = names.len().saturating_sub(OPEN_AT_MOST);
-    let opened =
-        facts.each(names, |facts, name| facts.list::<Claim>(None, Select::field(format!("metadata.name={name}"))))?;
+    let opened = facts.each(names, |facts, name| claims_named(facts, name))?;
     let claims = opened.seen.iter().flat_map(|(_, claims)| claims.iter());
     let waiting = claims.filter_map(|claim| Some((claim, *classes.get(claim.spec.storage_class_name.as_str())?)));
     let waiting = waiting.filter(|(claim, class)| is_waiting(facts, claim, class));
@@ -80,7 +78,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let is_for_rights = || group.iter().flat_map(|it| failures(it.events)).any(|it| it.message.contains("ret=-1,"));
         let finding = match cause {
             Some(Cause::Denied) if is_for_rights() => pool_tags::explain(facts, group, finding)?,
-            _ => refused(facts, driver, group, finding)?,
+            _ => finding,
         };
         let classes: Vec<&str> = group.iter().map(|waiting| waiting.class.metadata.name.as_str()).collect();
         let finding = match cause {
@@ -94,6 +92,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         findings.push(finding.also(filesystems));
     }
     Ok(Answered::judged(findings).blind(opened.blind).blind(read.blind).blind(blind))
+}
+
+/// A row does not say its namespace, so a claim is looked up by its name everywhere.
+pub(super) fn claims_named<'s>(facts: &Facts<'s>, name: &str) -> Result<&'s [Claim], Gap> {
+    facts.list(None, Select::field(format!("metadata.name={name}")))
 }
 
 fn is_waiting(facts: &Facts<'_>, claim: &Claim, class: &StorageClass) -> bool {
@@ -115,52 +118,29 @@ fn finding(
     unopened: usize,
 ) -> Option<Finding> {
     let objects: Vec<ObjectRef> = group.iter().map(|waiting| ObjectRef::of::<Claim>(&waiting.claim.metadata)).collect();
-    let (first, rest) = objects.split_first()?;
-    let names = name_some(&objects, unopened);
-    let summary = match cause {
-        Some(cause) => {
-            let mut errors = group.iter().flat_map(|waiting| failures(waiting.events));
-            let error = errors.find(|event| Cause::of(&event.message) == cause);
-            let why = error.map_or_else(|| cause.words(), |event| cause.told(&event.message));
-            say!("{} of {} cannot be provisioned: {}", names, driver, why)
-        }
-        None => say!("nobody provisions {} of {}: Pending, and no error was reported", names, driver),
-    };
-    let look = format!("kubectl -n {} describe pvc {}", first.namespace, first.name);
-    let remedy = match cause {
-        Some(cause) => cause.remedy(cluster, driver, None, look),
-        None => {
-            let remedy = Remedy::advice(say!(
-                "bring the controller of {} back to Ready; if it is, and csi-provisioner logs nothing of the claim, restart it, so that another one takes the lead",
-                driver
-            ));
-            match restart_plugin(cluster, driver, None) {
-                Some(restart) => remedy.later("if it is Ready and silent", &restart),
-                None => remedy.command(look),
-            }
-        }
-    };
-    let volumes = objects.iter().map(|object| Place::Volume(format!("{}/{}", object.namespace, object.name)));
-    let pools = group.iter().filter_map(|waiting| waiting.class.parameters.get("pool"));
-    Some(
-        Finding::warning(first.clone(), summary, remedy)
-            .also(rest.iter().cloned())
-            .also([driver_object(driver)])
-            .also(class_objects(group.iter().map(|waiting| waiting.class)))
-            .at(volumes.chain(pools.map(|pool| Place::Pool(pool.clone()))))
-            .since(group.iter().filter_map(|waiting| waiting.claim.metadata.creation_timestamp).min())
-            .lacks(cause.and_then(Cause::lacks))
-            .evidence(group.iter().take(4).map(|waiting| evidence(waiting, cause))),
-    )
-}
 
-/// Says which right the provisioner lacks, and how it gets it, if that is the cause.
-fn refused(facts: &Facts<'_>, driver: &str, group: &[Waiting<'_>], finding: Finding) -> Result<Finding, Gap> {
-    let newest = group.iter().flat_map(|waiting| failures(waiting.events)).max_by_key(|event| event.last_seen());
-    let Some(refusal) = newest.and_then(|event| refusal(&event.message)) else { return Ok(finding) };
-    let summary = say!("claims of {} cannot be provisioned: {}", driver, refusal.words());
-    let remedy = refusal.remedy(facts)?;
-    Ok(Finding { summary, remedy, ..finding })
+    let names = name_some(&objects, unopened);
+    let (summary, remedy) = if let Some(cause) = cause {
+        let mut errors = group.iter().flat_map(|waiting| failures(waiting.events));
+        let why = cause.told(&errors.find(|event| Cause::of(&event.message) == cause)?.message);
+        (say!("{} of {} cannot be provisioned: {}", names, driver, why), cause.remedy(cluster, driver, None))
+    } else {
+        let remedy = Remedy::advice(say!(
+            "bring the controller of {} back to Ready; if it is, and csi-provisioner logs nothing of the claim, restart it, so that another one takes the lead",
+            driver
+        ));
+        let restart = restart_plugin(cluster, driver, None);
+        let remedy = restart.iter().fold(remedy, |remedy, restart| remedy.later("if it is Ready and silent", restart));
+        (say!("nobody provisions {} of {}: Pending, and no error was reported", names, driver), remedy)
+    };
+    let finding = about(Severity::Warning, &objects, summary, remedy)?
+        .also([driver_object(driver)])
+        .also(class_objects(group.iter().map(|waiting| waiting.class)))
+        .at(objects.iter().map(|object| claim_place(&object.namespace, &object.name)))
+        .at(group.iter().filter_map(|waiting| waiting.class.parameters.get("pool").cloned()).map(Place::Pool))
+        .since(group.iter().filter_map(|waiting| waiting.claim.metadata.creation_timestamp).min())
+        .lacks(cause.and_then(Cause::lacks));
+    Some(finding.evidence(group.iter().take(4).map(|waiting| evidence(waiting, cause))))
 }
 
 /// The event that tells the cause; else the one that says whom the claim waits for; else its phase.

@@ -1,12 +1,12 @@
 //! Drivers that the ceph-csi-operator should deploy and does not: a name that it thinks is taken, or what its log says.
 
-use super::{driver_object, quoted_json};
+use super::driver_object;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, kinds};
 use crate::lang::listed;
 use crate::objects::ceph_csi::Driver;
-use crate::objects::kube::{CsiDriver, Deployment};
+use crate::objects::kube::CsiDriver;
 use crate::products::ceph_csi::MANAGER;
 use crate::say;
 
@@ -16,33 +16,28 @@ const OWNER: &str = "csi.ceph.io/ownerref";
 
 /// Who deploys a driver that has no workload.
 pub(super) struct Owner<'s> {
-    manager: &'s Deployment,
+    ns: &'s str,
     drivers: &'s [Driver],
 }
 
 /// None where Rook deploys the drivers itself.
 pub(super) fn owner<'s>(facts: &Facts<'s>) -> Result<Option<Owner<'s>>, Gap> {
     let manager = facts.csi_deployments()?.iter().find(|it| it.metadata.name == MANAGER);
-    let Some(manager) = manager else { return Ok(None) };
+    let Some(ns) = manager.map(|it| it.metadata.namespace.as_str()) else { return Ok(None) };
     if !facts.installed(kinds::DRIVER)? {
         return Ok(None);
     }
     // Without them it is only not known why nothing was deployed.
-    let drivers = facts.list::<Driver>(Some(&manager.metadata.namespace), Select::all()).settled()?.unwrap_or_default();
-    Ok(Some(Owner { manager, drivers }))
+    Ok(Some(Owner { ns, drivers: facts.list(Some(ns), Select::all()).settled()?.unwrap_or_default() }))
 }
 
 impl Owner<'_> {
-    fn asks_for(&self, driver: &str) -> bool {
-        self.drivers.iter().any(|it| it.metadata.name == driver)
-    }
-
     /// Whether a CSIDriver of this name is there that the operator takes for somebody else's: it does not have its mark,
     /// and the operator says so, where its log can be read.
     pub fn refuses(&self, facts: &Facts<'_>, driver: &str, objects: &[CsiDriver]) -> Result<bool, Gap> {
-        let found = objects.iter().find(|it| it.metadata.name == driver).filter(|_| self.asks_for(driver));
-        let ns = self.manager.metadata.namespace.as_str();
-        let is_strange = |it: &CsiDriver| owner_of(it).is_none_or(|(of, name)| of != ns || name != driver);
+        let is_asked_for = self.drivers.iter().any(|it| it.metadata.name == driver);
+        let found = objects.iter().find(|it| is_asked_for && it.metadata.name == driver);
+        let is_strange = |it: &CsiDriver| owner_of(it).is_none_or(|(of, name)| of != self.ns || name != driver);
         if !found.is_some_and(is_strange) {
             return Ok(false);
         }
@@ -53,7 +48,7 @@ impl Owner<'_> {
     fn log<'f>(&self, facts: &Facts<'f>) -> Result<Option<(&'f PodRow, &'f Log)>, Gap> {
         let row = facts.csi_pods()?.iter().find(|row| row.is_of_deployment(MANAGER) && row.is_well());
         let Some(row) = row else { return Ok(None) };
-        let log = facts.log(&self.manager.metadata.namespace, &row.name, "manager").settled()?;
+        let log = facts.log(self.ns, &row.name, "manager").settled()?;
         Ok(log.ok().map(|log| (row, log)))
     }
 
@@ -66,7 +61,7 @@ impl Owner<'_> {
         classes: Vec<ObjectRef>,
     ) -> Result<Option<Finding>, Gap> {
         let Some((first, rest)) = drivers.split_first() else { return Ok(None) };
-        let ns = &self.manager.metadata.namespace;
+        let ns = self.ns;
         let summary = say!(
             "the ceph-csi-operator does not deploy {}: a CSIDriver of that name exists and does not belong to this operator (left from an earlier installation, or somebody else's); nothing can be provisioned or mounted",
             listed(drivers.iter().copied())
@@ -97,7 +92,7 @@ impl Owner<'_> {
     /// What its log says of a driver that it does not deploy: the newest error, without the routine around it.
     pub fn complaint(&self, facts: &Facts<'_>, driver: &str) -> Result<Option<(Text, Evidence)>, Gap> {
         let Some((row, log)) = self.log(facts)? else { return Ok(None) };
-        let found = said(log, driver).find_map(|line| Some((line, quoted_json(&line.text, "error")?)));
+        let found = said(log, driver).find_map(|line| Some((line, error_of(&line.text)?)));
         Ok(found.map(|(line, error)| {
             (say!("the ceph-csi-operator says: {}", error), Evidence::log(&row.ns, &row.name, "manager", line))
         }))
@@ -118,6 +113,12 @@ fn owner_of(object: &CsiDriver) -> Option<(String, String)> {
     let owner: serde_json::Value = serde_json::from_str(object.metadata.annotations.get(OWNER)?).ok()?;
     let text = |key: &str| Some(owner.get(key)?.as_str()?.to_owned());
     Some((text("Namespace")?, text("Name")?))
+}
+
+/// The error among the fields that a structured line ends with: `{"error": "…"}`.
+fn error_of(line: &str) -> Option<String> {
+    let fields: serde_json::Value = serde_json::from_str(&line[line.find('{')?..]).ok()?;
+    Some(fields.get("error")?.as_str()?.to_owned())
 }
 
 #[cfg(test)]

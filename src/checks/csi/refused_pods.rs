@@ -28,7 +28,7 @@ pub(super) fn finding(
     plugin: &Plugin<'_>,
     pods: &[(&PodRow, &Pod)],
 ) -> Result<Option<Finding>, Gap> {
-    let Some(((row, pod), rest)) = pods.split_first() else { return Ok(None) };
+    let Some((row, pod)) = pods.first() else { return Ok(None) };
     let Some((refusal, said)) = refused(facts, pod)? else { return Ok(None) };
     let idle = not_ready(pod);
     let works = idle.iter().all(|(container, _)| is_auxiliary(&container.name));
@@ -40,13 +40,11 @@ pub(super) fn finding(
         say!("{} fails in {} of {}: {}", names.join(", "), count, plugin.object(), refusal.words())
     };
     let severity = if works { Severity::Warning } else { Severity::Critical };
-    let nodes = pods.iter().map(|(row, _)| &row.node).filter(|node| !node.is_empty());
-    let remedy = refusal.remedy(facts)?;
-    let finding = Finding::new(severity, plugin.object(), summary, remedy)
-        .also([plugin.pod_object(row)])
-        .also(rest.iter().map(|(row, _)| plugin.pod_object(row)))
+
+    let finding = Finding::new(severity, plugin.object(), summary, refusal.remedy(facts)?)
+        .also(pods.iter().map(|(row, _)| plugin.pod_object(row)))
         .detail("rights")
-        .at(nodes.map(Place::node))
+        .at(pods.iter().map(|(row, _)| Place::node(&row.node)))
         .since(pods.iter().filter_map(|(_, pod)| not_ready_since(pod)).min())
         .evidence([said, Evidence::pod_row(row, &plugin.metadata.namespace)]);
     Ok(Some(finding))

@@ -1,19 +1,15 @@
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use jiff::SignedDuration;
-
-use super::{ceph_classes, class_objects};
+use super::events::{current, pod_of, quoted_after, refused_claims, subject, volume_of};
+use super::{ceph_classes, class_objects, grouped, or_advice};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::ext::import_again;
 use crate::checks::opr::restart;
-use crate::facts::tables::{ClaimRow, VolumeRow};
 use crate::facts::{Cluster, Facts, Gap, both};
-use crate::objects::kube::{Event, Pod, StorageClass};
-use crate::{say, shell};
-
-/// Claims and mounts are tried again every few minutes; an older event says nothing of now.
-const CURRENT: SignedDuration = SignedDuration::from_mins(15);
+use crate::objects::kube::{Event, StorageClass};
+use crate::say;
+use crate::shell::quoted;
 
 check! {
     /// # What it looks at
@@ -59,33 +55,20 @@ struct Complaint<'s> {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let ((provisions, mounts), (claims, classes)) =
-        both(both(facts.provision_events(), facts.mount_events()), both(facts.claims(), ceph_classes(facts)))?;
-    let is_current = |event: &&Event| event.last_seen().is_some_and(|seen| facts.now().duration_since(seen) <= CURRENT);
-    let waits = |event: &&Event| waits(claims, event);
-    let mut complaints: Vec<Complaint<'_>> = provisions
-        .iter()
-        .filter(is_current)
-        .filter(waits)
-        .filter_map(|event| complaint(event, quoted(&event.message, "StorageClass \"")?, &classes))
-        .collect();
-    let mut refused = mounts.iter().filter(is_current).filter(|event| flaw(&event.message).is_some()).peekable();
+    let (provisions, (mounts, classes)) = both(refused_claims(facts), both(facts.mount_events(), ceph_classes(facts)))?;
+    let mut complaints: Vec<_> = provisions.into_iter().filter_map(|(event, class)| complaint(event, class)).collect();
+    let mut refused = current(facts, mounts).filter(|event| flaw(&event.message).is_some()).peekable();
     let mut blind = Vec::new();
     if refused.peek().is_some() {
         let volumes = facts.volumes()?;
-        let of_ceph = refused.filter_map(|event| complaint(event, class_of(event, volumes)?, &classes));
-        let pods = facts.each(of_ceph, |facts, complaint| {
-            let about = &complaint.event.involved_object;
-            facts.object::<Pod>(&about.namespace, &about.name)
-        })?;
+        let class_of = |event| classes.get(volume_of(event, volumes)?.storage_class.as_str());
+        let of_ceph = refused.filter_map(|event| complaint(event, class_of(event)?));
+        let pods = facts.each(of_ceph, |facts, complaint| pod_of(facts, complaint.event))?;
         let waiting = pods.seen.into_iter().filter(|(_, pod)| pod.is_some_and(|pod| pod.status.phase == "Pending"));
         complaints.extend(waiting.map(|(complaint, _)| complaint));
         blind = pods.blind;
     }
-    let mut by_secret: BTreeMap<(Flaw, (String, String)), Vec<Complaint<'_>>> = BTreeMap::new();
-    for complaint in complaints {
-        by_secret.entry((complaint.flaw, complaint.secret.clone())).or_default().push(complaint);
-    }
+    let by_secret = grouped(complaints.into_iter().map(|it| ((it.flaw, it.secret.clone()), it)));
     let cluster = facts.cluster()?;
     // Without Rook there is no import script either.
     let external = !cluster.without_rook && facts.ceph_cluster()?.spec.external.enable;
@@ -100,16 +83,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings.collect()).blind(blind))
 }
 
-/// The row of a claim does not say its namespace; its name must do.
-fn waits(claims: &[ClaimRow], event: &Event) -> bool {
-    claims.iter().any(|row| row.name == event.involved_object.name && row.status == "Pending")
-}
-
-fn class_of<'v>(event: &Event, volumes: &'v [VolumeRow]) -> Option<&'v str> {
-    let name = quoted(&event.message, "for volume \"")?;
-    volumes.iter().find(|row| row.name == name).map(|row| row.storage_class.as_str())
-}
-
 fn flaw(message: &str) -> Option<Flaw> {
     let keys = ["provided secret is empty", "missing ID field '", "missing key field '"];
     if message.contains("secrets \"") && message.contains("\" not found") {
@@ -119,10 +92,10 @@ fn flaw(message: &str) -> Option<Flaw> {
     }
 }
 
-fn complaint<'s>(event: &'s Event, class: &str, classes: &BTreeMap<&str, &'s StorageClass>) -> Option<Complaint<'s>> {
-    let (class, flaw) = (*classes.get(class)?, flaw(&event.message)?);
+fn complaint<'s>(event: &'s Event, class: &'s StorageClass) -> Option<Complaint<'s>> {
+    let flaw = flaw(&event.message)?;
     let name = match flaw {
-        Flaw::Absent => quoted(&event.message, "secrets \"")?,
+        Flaw::Absent => quoted_after(&event.message, "secrets \"")?,
         // The words do not name it, but the step that failed does.
         Flaw::Keys if event.reason == "ProvisioningFailed" => parameter(class, "provisioner-secret-name"),
         Flaw::Keys => parameter(class, "node-stage-secret-name"),
@@ -134,7 +107,7 @@ fn complaint<'s>(event: &'s Event, class: &str, classes: &BTreeMap<&str, &'s Sto
     Some(Complaint { event, class, flaw, secret: (ns, name.to_owned()) })
 }
 
-fn parameter<'c>(class: &'c StorageClass, key: &str) -> &'c str {
+pub(crate) fn parameter<'c>(class: &'c StorageClass, key: &str) -> &'c str {
     class.parameters.get(&format!("csi.storage.k8s.io/{key}")).map_or("", String::as_str)
 }
 
@@ -150,11 +123,6 @@ fn made_anew(class: &str, from: &str, to: &str) -> String {
     format!(
         "kubectl get storageclass {class} -o yaml | sed -E 's/(secret-namespace|clusterID): {from}$/\\1: {to}/' | kubectl replace --force -f -"
     )
-}
-
-/// The text between these words and the next quotation mark.
-fn quoted<'m>(message: &'m str, words: &str) -> Option<&'m str> {
-    Some(message.split_once(words)?.1.split_once('"')?.0)
 }
 
 /// The keys that CSI wants: those of CephFS had other names up to Rook 1.17.
@@ -174,10 +142,7 @@ fn finding(
     let namespace = if ns.is_empty() { home } else { ns };
     let classes = class_objects(group.iter().map(|complaint| complaint.class));
     let first = classes.first()?;
-    let claims: BTreeSet<(&str, &str)> = group
-        .iter()
-        .map(|it| (it.event.involved_object.namespace.as_str(), it.event.involved_object.name.as_str()))
-        .collect();
+    let claims: BTreeSet<(&str, &str)> = group.iter().map(|it| subject(it.event)).collect();
     let object = ObjectRef {
         api_version: "v1".into(),
         kind: "Secret".into(),
@@ -209,7 +174,7 @@ fn finding(
         let remedy = Remedy::proved(say!(
             "run the import script again with the variables that the provider printed for the installed Rook release; restricted users have Secrets named after pool and cluster, and the class must name those"
         ));
-        import_again(remedy, home)
+        import_again(remedy, home, Some(group.first()?.class))
     } else if is_rooks {
         Remedy::proved(say!(
             "restart the Rook operator: it then recreates {}, unless the CephCluster says skipUserCreation",
@@ -217,24 +182,22 @@ fn finding(
         ))
         .command(restart(&cluster.operator_ns))
     } else {
-        let ([id, key], secret) = (wanted(group), shell::quoted(name));
+        let ([id, key], secret) = (wanted(group), quoted(name));
         let write = match flaw {
             Flaw::Absent => {
                 format!("create secret generic {secret} --from-literal={id}=<user> --from-literal={key}=<key>")
             }
             Flaw::Keys => format!(r#"patch secret {secret} -p '{{"stringData":{{"{id}":"<user>","{key}":"<key>"}}}}'"#),
         };
-        let write = format!("kubectl -n {} {write}", shell::quoted(namespace));
+        let write = format!("kubectl -n {} {write}", quoted(namespace));
         Remedy::proved(say!(
             "make {} with the keys of a Ceph user for CSI, or recreate the StorageClass with a Secret that exists",
             object
         ))
         .later("with the Ceph user, without client., and its key", &write)
     };
-    let look = format!("kubectl get storageclass {} -o jsonpath='{{.parameters}}'", first.name);
-    let remedy = if remedy.commands.is_empty() { remedy.command(look) } else { remedy };
     let newest = group.iter().max_by_key(|complaint| complaint.event.last_seen())?;
-    let finding = Finding::warning(object, summary, remedy)
+    let finding = Finding::warning(object, summary, or_advice(remedy))
         .since(group.iter().filter_map(|complaint| complaint.event.first_seen()).min())
         .evidence([
             Evidence::event(newest.event),

@@ -1,12 +1,11 @@
-use std::collections::BTreeMap;
-
-use super::{Plugin, is_auxiliary, plugins};
+use super::{Plugin, configure, grouped, is_auxiliary, optional, or_advice, plugins};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::net::status_evidence;
+use crate::checks::opr::{OPERATOR_CONFIG, restart};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, both};
-use crate::objects::kube::{ContainerStatus, Pod};
+use crate::facts::{Facts, Gap, both, kinds};
+use crate::objects::kube::{ConfigMap, ContainerStatus, Pod};
 use crate::say;
 
 check! {
@@ -35,13 +34,6 @@ check! {
 
 const WORDS: &[&str] = &["flag provided but not defined: ", "unknown flag: ", "unknown shorthand flag: "];
 
-/// A container that does not know an argument, in some pods of a workload.
-struct Mismatch<'s> {
-    plugin: Plugin<'s>,
-    image: String,
-    pods: Vec<(&'s PodRow, Evidence)>,
-}
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (plugins, rows) = both(plugins(facts), facts.csi_pods())?;
     let owner = |row: &PodRow| plugins.iter().find(|plugin| plugin.owns(row)).copied();
@@ -49,25 +41,25 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let suspects = suspects.filter_map(|row| Some((owner(row)?, row)));
     let pods = facts.each(suspects, |facts, (plugin, row)| facts.pod(&plugin.metadata.namespace, &row.name))?;
     let ending = pods.seen.iter().flat_map(|((plugin, row), pod)| {
-        pod.status
-            .container_statuses
-            .iter()
-            .filter(|status| ends(status))
-            .map(move |status| (*plugin, *row, *pod, status))
+        let ended = pod.status.container_statuses.iter().filter(|status| ends(status));
+        ended.map(move |status| (plugin, *row, *pod, status))
     });
-    let logs = facts.each(ending, |facts, (plugin, row, pod, status)| told(facts, plugin, row, pod, status))?;
-    let mut found: BTreeMap<(&str, &str, String), Mismatch<'_>> = BTreeMap::new();
-    for ((plugin, row, _, status), told) in logs.seen {
-        let Some((flag, evidence)) = told else { continue };
-        let mismatch = found.entry((&plugin.metadata.name, &status.name, flag)).or_insert_with(|| {
-            let container = plugin.template.spec.containers.iter().find(|it| it.name == status.name);
-            let image = container.map_or_else(|| status.image.clone(), |it| it.image.clone());
-            Mismatch { plugin, image, pods: Vec::new() }
-        });
-        mismatch.pods.push((row, evidence));
-    }
-    let findings = found.iter().map(|((_, container, flag), mismatch)| finding(container, flag, mismatch));
+    let logs = facts.each(ending, |facts, (_, _, pod, status)| told(facts, pod, status))?;
+    let found = grouped(logs.seen.into_iter().filter_map(|((plugin, row, _, status), told)| {
+        let (flag, evidence) = told?;
+        Some(((&plugin.metadata.name, &status.name, flag), Unaware { plugin, row, status, evidence }))
+    }));
+    let findings = facts.each(found, |facts, ((.., flag), pods)| finding(facts, flag, pods))?;
+    let findings = findings.seen.into_iter().filter_map(|(_, finding)| finding);
     Ok(Answered::judged(findings.collect()).blind(pods.blind).blind(logs.blind))
+}
+
+/// A container of a pod that does not know an argument.
+struct Unaware<'s> {
+    plugin: &'s Plugin<'s>,
+    row: &'s PodRow,
+    status: &'s ContainerStatus,
+    evidence: Evidence,
 }
 
 /// Both Go's flag package and pflag end the process at once, with status 2 or 1.
@@ -76,21 +68,14 @@ fn ends(status: &ContainerStatus) -> bool {
 }
 
 /// The argument that is not known, and where that is said. Between two runs the log is that of the last end.
-fn told(
-    facts: &Facts<'_>,
-    plugin: &Plugin<'_>,
-    row: &PodRow,
-    pod: &Pod,
-    status: &ContainerStatus,
-) -> Result<Option<(String, Evidence)>, Gap> {
+fn told(facts: &Facts<'_>, pod: &Pod, status: &ContainerStatus) -> Result<Option<(String, Evidence)>, Gap> {
     let message = status.terminated().and_then(|end| flag(&end.message));
     if let Some(flag) = message {
         return Ok(Some((flag, status_evidence(pod, status))));
     }
-    let ns = &plugin.metadata.namespace;
-    let log = facts.log(ns, &row.name, &status.name)?;
-    let line = log.last_of(WORDS);
-    Ok(line.and_then(|line| Some((flag(&line.text)?, Evidence::log(ns, &row.name, &status.name, line)))))
+    let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
+    let line = facts.log(ns, name, &status.name)?.last_of(WORDS);
+    Ok(line.and_then(|line| Some((flag(&line.text)?, Evidence::log(ns, name, &status.name, line)))))
 }
 
 /// `-enable-volume-group-snapshots` of Go's or pflag's words.
@@ -100,10 +85,10 @@ fn flag(text: &str) -> Option<String> {
     Some(flag.split('=').next()?.to_owned())
 }
 
-fn finding(container: &str, flag: &str, mismatch: &Mismatch<'_>) -> Finding {
-    let Mismatch { plugin, image, pods } = mismatch;
-    let object = plugin.object();
-    let (ns, name) = (&object.namespace, &object.name);
+fn finding(facts: &Facts<'_>, flag: &str, pods: &[Unaware<'_>]) -> Result<Option<Finding>, Gap> {
+    let Some(Unaware { plugin, status, .. }) = pods.first() else { return Ok(None) };
+    let (object, ns, container) = (plugin.object(), &plugin.metadata.namespace, &status.name);
+    let image = plugin.container(container).map_or(&status.image, |it| &it.image);
     let stops = !is_auxiliary(container) && (!plugin.is_controller() || plugin.ready == 0);
     let severity = if stops { Severity::Critical } else { Severity::Warning };
     let summary = say!(
@@ -117,20 +102,21 @@ fn finding(container: &str, flag: &str, mismatch: &Mismatch<'_>) -> Finding {
         "take away what overrides the image of {} (ROOK_CSI_*_IMAGE in rook-ceph-operator-config, the ImageSet of the Driver, a mirror), or set the version that this release of Rook was made for",
         container
     ));
-    let remedy = if plugin.is_of_csi_operator() {
-        remedy.command(format!("kubectl -n {ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io -o yaml"))
-    } else {
-        remedy.command(format!("kubectl -n {ns} get configmap rook-ceph-operator-config -o yaml | grep IMAGE"))
+    let config = optional(facts.object::<ConfigMap>(ns, OPERATOR_CONFIG))?.flatten();
+    let pinned = config.into_iter().flat_map(|config| &config.data).find(|(_, value)| *value == image);
+    // The operator keeps the last value of a key that was taken out.
+    let remedy = match pinned {
+        Some((key, _)) => remedy.command(configure(ns, &format!(r#""{key}":null"#))).command(restart(ns)),
+        None => or_advice(remedy),
     };
-    let kind = if plugin.is_controller() { "deployment" } else { "daemonset" };
-    let remedy = remedy.command(format!("kubectl -n {ns} get {kind} {name} -o yaml"));
-    let nodes = pods.iter().filter(|(row, _)| !row.node.is_empty()).map(|(row, _)| Place::node(&row.node));
-    Finding::new(severity, object.clone(), summary, remedy)
-        .also(pods.iter().map(|(row, _)| plugin.pod_object(row)))
+    let config = ObjectRef::new(kinds::CONFIG_MAP, ns, OPERATOR_CONFIG);
+    let finding = Finding::new(severity, object.clone(), summary, remedy)
+        .also(pods.iter().map(|it| plugin.pod_object(it.row)))
         .detail(container)
-        .at(nodes)
-        .evidence(pods.iter().take(3).map(|(_, evidence)| evidence.clone()))
-        .evidence([Evidence::field(&object, format!("image of container {container}"), image)])
+        .at(pods.iter().map(|it| Place::node(&it.row.node)))
+        .evidence(pods.iter().take(3).map(|it| it.evidence.clone()))
+        .evidence([Evidence::field(&object, format!("image of container {container}"), image)]);
+    Ok(Some(finding.evidence(pinned.map(|(key, _)| Evidence::field(&config, format!("data.{key}"), image)))))
 }
 
 #[cfg(test)]

@@ -1,14 +1,13 @@
 use std::collections::BTreeMap;
 
-use super::{ceph_classes, driver_object, name_some};
+use super::errors::Cause;
+use super::{about, ceph_classes, claim_place, driver_object, name_some, or_advice};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::opr::older;
-use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, Why, both, kinds};
+use crate::facts::{Cluster, Facts, Gap, Select, Unknown, Why, both, kinds};
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::say;
-
-use super::errors::Cause;
 
 check! {
     /// # What it looks at
@@ -40,12 +39,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if !facts.installed(kinds::VOLUME_SNAPSHOT)? {
         return Err(Gap::NotInstalled(kinds::VOLUME_SNAPSHOT));
     }
-    let snapshots = match facts.as_recorded(|facts| facts.list::<VolumeSnapshot>(None, Select::all())).settled()? {
-        Ok(snapshots) => snapshots,
-        // Recordings seldom hold them.
-        Err(Unknown { why: Why::NotCaptured, .. }) => return Ok(Answered::passed()),
-        Err(unknown) => return Err(Gap::Unknown(unknown)),
-    };
+    let snapshots = snapshots(facts)?;
     let failing: Vec<&VolumeSnapshot> = snapshots.iter().filter(|snapshot| fails(facts, snapshot)).collect();
     if failing.is_empty() {
         return Ok(Answered::passed());
@@ -63,6 +57,18 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings.collect()))
 }
 
+/// Those of all namespaces. Recordings seldom hold them.
+pub(super) fn snapshots<'s>(facts: &Facts<'s>) -> Result<&'s [VolumeSnapshot], Gap> {
+    match facts.as_recorded(|facts| facts.list(None, Select::all())) {
+        Err(Gap::Unknown(Unknown { why: Why::NotCaptured, .. })) => Ok(&[]),
+        read => read,
+    }
+}
+
+pub(super) fn source(snapshot: &VolumeSnapshot) -> Place {
+    claim_place(&snapshot.metadata.namespace, &snapshot.spec.source.persistent_volume_claim_name)
+}
+
 fn fails(facts: &Facts<'_>, snapshot: &VolumeSnapshot) -> bool {
     let meta = &snapshot.metadata;
     let is_old = older(facts, meta.creation_timestamp, YOUNG) && meta.deletion_timestamp.is_none();
@@ -73,23 +79,16 @@ fn fails(facts: &Facts<'_>, snapshot: &VolumeSnapshot) -> bool {
 fn finding(cluster: &Cluster, driver: &str, cause: Cause, group: &[&VolumeSnapshot]) -> Option<Finding> {
     let newest = group.iter().max_by_key(|snapshot| snapshot.metadata.creation_timestamp)?;
     let objects: Vec<ObjectRef> = group.iter().map(|it| ObjectRef::of::<VolumeSnapshot>(&it.metadata)).collect();
-    let (first, rest) = objects.split_first()?;
+
     let error = newest.error();
-    let look = format!("kubectl -n {} describe volumesnapshot {}", first.namespace, first.name);
-    // A key that Ceph does not take is refused with -13; rights that do not suffice with -1.
+
     let (why, remedy) = if error.is_empty() {
-        let cure = say!("read the logs of csi-snapshotter in the driver's controller and of the snapshot-controller");
-        (say!("no error was reported"), Remedy::open(cure).command(look))
-    } else if error.contains("ret=-1,") {
-        let why = say!("the rights (caps) of the provisioner's Ceph user do not suffice for snapshots");
         let cure = say!(
-            "Give the user of the Secret rook-csi-rbd-provisioner the rights that ceph-csi asks for: profile rbd on monitors, mgr and pool. With allow rules in their place only the first snapshot of a volume succeeds. Then restart the controller of the driver"
+            "bring csi-snapshotter in the driver's controller and the snapshot-controller to run; if both do, restart them"
         );
-        // As Rook gives them. The command replaces all rights of the user, so none of its pools may be left out.
-        let caps = "ceph auth caps client.csi-rbd-provisioner mon 'profile rbd, allow command \"osd blocklist\"' mgr 'allow rw' osd 'profile rbd'";
-        (why, Remedy::proved(cure).command("ceph auth get client.csi-rbd-provisioner").command(caps))
+        (say!("no error was reported"), or_advice(Remedy::open(cure)))
     } else {
-        (cause.told(error), cause.remedy(cluster, driver, None, look))
+        (cause.told(error), cause.remedy(cluster, driver, None))
     };
     let summary = say!("no snapshot can be taken of {}: {}", name_some(&objects, 0), why);
     let errors = group.iter().zip(&objects).take(3);
@@ -97,16 +96,7 @@ fn finding(cluster: &Cluster, driver: &str, cause: Cause, group: &[&VolumeSnapsh
         "" => Evidence::field(object, "status.readyToUse", "false, without an error"),
         error => Evidence::field(object, "status.error", error),
     });
-    let errors: Vec<Evidence> = errors.collect();
-    let volumes = group
-        .iter()
-        .map(|it| Place::Volume(format!("{}/{}", it.metadata.namespace, it.spec.source.persistent_volume_claim_name)));
-    Some(
-        Finding::warning(first.clone(), summary, remedy)
-            .also(rest.iter().cloned())
-            .also([driver_object(driver)])
-            .at(volumes)
-            .since(group.iter().filter_map(|it| it.metadata.creation_timestamp).min())
-            .evidence(errors),
-    )
+    let finding = about(Severity::Warning, &objects, summary, remedy)?.also([driver_object(driver)]).evidence(errors);
+    let since = group.iter().filter_map(|it| it.metadata.creation_timestamp).min();
+    Some(finding.at(group.iter().map(|it| source(it))).since(since))
 }

@@ -1,12 +1,13 @@
 use jiff::SignedDuration;
 
-use super::{Plugin, is_young, name_some, plugins, snapshots_unserved, version};
+use super::events::current;
+use super::snapshot_failing::snapshots;
+use super::{Plugin, about, claim_place, is_young, name_some, plugins, snapshots_unserved, version};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::net::{crashing, last_words};
 use crate::checks::opr::older;
-use crate::facts::tables::PodRow;
-use crate::facts::{Each, Facts, Gap, OPEN_AT_MOST, Select, Settled, Unknown, Why, both, kinds};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, Select, Settled, both, kinds, known};
 use crate::objects::kube::{Event, Pod};
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::say;
@@ -43,8 +44,8 @@ check! {
     breaks: PodLives,
 }
 
-/// The provisioner tries again within minutes.
-const CURRENT: SignedDuration = SignedDuration::from_mins(15);
+/// A snapshot controller that runs has seen to a VolumeSnapshot by then.
+const UNSEEN: SignedDuration = SignedDuration::from_mins(15);
 const SIDECAR: &str = "csi-snapshotter";
 const CRDS: &str = "client/config/crd";
 const CONTROLLER: &str = "deploy/kubernetes/snapshot-controller";
@@ -53,33 +54,31 @@ const NO_CRD: &str = "the server could not find the requested resource (get volu
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ((plugins, rows), events) = both(both(plugins(facts), facts.csi_pods()), facts.provision_events())?;
     let all = plugins.into_iter().filter(Plugin::is_controller);
-    let (controllers, without): (Vec<Plugin<'_>>, Vec<Plugin<'_>>) = all.partition(has_snapshotter);
+    let (controllers, without): (Vec<_>, Vec<_>) = all.partition(|it| it.container(SIDECAR).is_some());
     let is_installed = facts.installed(kinds::VOLUME_SNAPSHOT)?;
-    let without = if is_installed { &without[..] } else { &[] };
-    let without = snapshots_unserved::findings(facts, without)?;
-    let is_quiet = without.blind.is_empty() && without.seen.iter().all(|(_, findings)| findings.is_empty());
-    if controllers.is_empty() && is_quiet {
+    let mut blind = Vec::new();
+    let unserved = snapshots_unserved::findings(facts, if is_installed { &without } else { &[] });
+    let mut findings = known(unserved.settled()?, &mut blind).unwrap_or_default();
+    if controllers.is_empty() && blind.is_empty() && findings.is_empty() {
         return Ok(Answered::NotApplicable("no CSI controller makes snapshots"));
     }
-    let current = events.iter().filter(|event| !older(facts, event.last_seen(), CURRENT));
-    let waiting: Vec<(&str, &Event)> = current.filter_map(|event| Some((snapshot(&event.message)?, event))).collect();
+    let asked: Vec<&Event> = current(facts, events).filter(|event| snapshot(&event.message).is_some()).collect();
     if is_installed {
-        let remedy = install(&controllers, &[CONTROLLER]).command("kubectl get pods -A | grep snapshot-controller");
-        let untouched = unserved(facts, &waiting, &remedy)?;
-        let findings = without.seen.into_iter().flat_map(|(_, findings)| findings);
-        let findings = findings.chain(untouched.seen.into_iter().filter_map(|(_, finding)| finding));
-        let mut findings: Vec<Finding> = findings.collect();
-        let left = facts.each(findings.is_empty().then_some(()), |facts, ()| nobody_looks(facts, remedy.clone()))?;
-        findings.extend(left.seen.into_iter().filter_map(|(_, finding)| finding));
-        return Ok(Answered::judged(findings).blind(without.blind).blind(untouched.blind).blind(left.blind));
+        let remedy = install(&controllers, &[CONTROLLER]);
+        let untouched = facts.each(asked, |facts, event| not_looked_at(facts, event, &remedy))?;
+        findings.extend(untouched.seen.into_iter().filter_map(|(_, finding)| finding));
+        if findings.is_empty() {
+            findings.extend(known(nobody_looks(facts, remedy).settled()?, &mut blind).flatten());
+        }
+        return Ok(Answered::judged(findings).blind(blind).blind(untouched.blind));
     }
     let suspects = rows.iter().filter(|row| !row.is_well() && controllers.iter().any(|it| it.owns(row)));
     let pods = facts.each(suspects, |facts, row| facts.pod(&row.ns, &row.name))?;
     let mut crashes = Vec::new();
-    for (row, pod) in pods.seen.iter().filter(|(_, pod)| crashing(pod).is_some_and(|it| it.name == SIDECAR)) {
-        crashes.extend(last_words(facts, pod, SIDECAR, &[NO_CRD])?.map(|said| (*row, *pod, said)));
+    for (_, pod) in pods.seen.iter().filter(|(_, pod)| crashing(pod).is_some_and(|it| it.name == SIDECAR)) {
+        crashes.extend(last_words(facts, pod, SIDECAR, &[NO_CRD])?.map(|said| (*pod, said)));
     }
-    let asked: Vec<&Event> = waiting.into_iter().map(|(_, event)| event).collect();
+
     Ok(Answered::judged(vec![absent(&controllers, &crashes, &asked)]).blind(pods.blind))
 }
 
@@ -88,7 +87,7 @@ fn install(controllers: &[Plugin<'_>], parts: &[&str]) -> Remedy {
     let remedy = Remedy::proved(say!(
         "install the CRDs and the snapshot controller of the external-snapshotter, in the release that fits the sidecar; Rook does not ship them"
     ));
-    let sidecar = controllers.iter().flat_map(|it| &it.template.spec.containers).find(|it| it.name == SIDECAR);
+    let sidecar = controllers.iter().find_map(|it| it.container(SIDECAR));
     let release = sidecar.and_then(|it| version(&it.image));
     let release = release.map_or("<release>".to_owned(), |(major, minor, patch)| format!("v{major}.{minor}.{patch}"));
     parts.iter().fold(remedy, |remedy, part| {
@@ -98,10 +97,6 @@ fn install(controllers: &[Plugin<'_>], parts: &[&str]) -> Remedy {
     })
 }
 
-fn has_snapshotter(plugin: &Plugin<'_>) -> bool {
-    plugin.template.spec.containers.iter().any(|container| container.name == SIDECAR)
-}
-
 /// The VolumeSnapshot that a claim is to be made from, of the provisioner's words.
 fn snapshot(message: &str) -> Option<&str> {
     let (_, rest) = message.split_once("error getting handle for DataSource Type VolumeSnapshot by Name ")?;
@@ -109,7 +104,7 @@ fn snapshot(message: &str) -> Option<&str> {
 }
 
 /// No CRDs: a fault only where somebody asks for snapshots, or the sidecar cannot live without them.
-fn absent(controllers: &[Plugin<'_>], crashes: &[(&PodRow, &Pod, Evidence)], asked: &[&Event]) -> Finding {
+fn absent(controllers: &[Plugin<'_>], crashes: &[(&Pod, Evidence)], asked: &[&Event]) -> Finding {
     let mut objects = controllers.iter().map(Plugin::object);
     let first = objects.next().unwrap_or_else(|| ObjectRef::new(kinds::DEPLOYMENT, "", SIDECAR));
     let remedy = install(controllers, &[CRDS, CONTROLLER]);
@@ -126,77 +121,50 @@ fn absent(controllers: &[Plugin<'_>], crashes: &[(&PodRow, &Pod, Evidence)], ask
     };
     finding
         .also(objects)
-        .also(crashes.iter().map(|(_, pod, _)| ObjectRef::pod(pod)))
-        .at(crashes.iter().filter(|(row, ..)| !row.node.is_empty()).map(|(row, ..)| Place::node(&row.node)))
+        .also(crashes.iter().map(|(pod, _)| ObjectRef::pod(pod)))
+        .at(crashes.iter().map(|(pod, _)| Place::node(&pod.spec.node_name)))
         .at(asked.iter().map(|event| claim(event)))
         .evidence([evidence])
-        .evidence(crashes.iter().take(2).map(|(.., said)| said.clone()))
+        .evidence(crashes.iter().take(2).map(|(_, said)| said.clone()))
         .evidence(asked.iter().take(2).map(|event| Evidence::event(event)))
 }
 
 fn claim(event: &Event) -> Place {
-    Place::Volume(format!("{}/{}", event.involved_object.namespace, event.involved_object.name))
+    claim_place(&event.involved_object.namespace, &event.involved_object.name)
 }
 
-/// VolumeSnapshots that claims wait for, and that no controller has touched.
-fn unserved<'s>(
-    facts: &Facts<'s>,
-    waiting: &[(&'s str, &'s Event)],
-    remedy: &Remedy,
-) -> Result<Each<(), Option<Finding>>, Gap> {
-    let read = facts.each(waiting.iter().copied(), |facts, (name, event)| {
-        let ns = &event.involved_object.namespace;
-        let snapshots = facts.list::<VolumeSnapshot>(Some(ns), Select::field(format!("metadata.name={name}")))?;
-        let untouched = snapshots.iter().find(|it| {
-            it.status.is_none()
-                && it.metadata.deletion_timestamp.is_none()
-                && !is_young(facts, it.metadata.creation_timestamp)
-        });
-        Ok(untouched.map(|snapshot| not_looked_at(snapshot, event, remedy.clone())))
-    })?;
-    Ok(Each { seen: read.seen.into_iter().map(|(_, finding)| ((), finding)).collect(), blind: read.blind })
+fn is_untouched(snapshot: &VolumeSnapshot) -> bool {
+    snapshot.status.is_none() && snapshot.metadata.deletion_timestamp.is_none()
+}
+
+/// The VolumeSnapshot that a claim waits for, if no controller has touched it.
+fn not_looked_at(facts: &Facts<'_>, event: &Event, remedy: &Remedy) -> Result<Option<Finding>, Gap> {
+    let (ns, name) = (&event.involved_object.namespace, snapshot(&event.message).unwrap_or_default());
+    let named = facts.list::<VolumeSnapshot>(Some(ns), Select::field(format!("metadata.name={name}")))?;
+    let untouched = named.iter().find(|it| is_untouched(it) && !is_young(facts, it.metadata.creation_timestamp));
+    Ok(untouched.map(|snapshot| {
+        let object = ObjectRef::of::<VolumeSnapshot>(&snapshot.metadata);
+        let summary = say!("no snapshot controller looked at VolumeSnapshot {}: none runs in this cluster", name);
+        Finding::warning(object.clone(), summary, remedy.clone())
+            .at([claim(event)])
+            .since(snapshot.metadata.creation_timestamp)
+            .evidence([Evidence::field(&object, "status", "none"), Evidence::event(event)])
+    }))
 }
 
 /// The VolumeSnapshots that are left as they were made since one that a controller still saw to: none runs any more.
 fn nobody_looks(facts: &Facts<'_>, remedy: Remedy) -> Result<Option<Finding>, Gap> {
-    let snapshots = match facts.as_recorded(|facts| facts.list::<VolumeSnapshot>(None, Select::all())).settled()? {
-        Ok(snapshots) => snapshots,
-        // Recordings seldom hold them.
-        Err(Unknown { why: Why::NotCaptured, .. }) => return Ok(None),
-        Err(unknown) => return Err(Gap::Unknown(unknown)),
-    };
-    let last_served =
-        snapshots.iter().filter(|it| it.status.is_some()).filter_map(|it| it.metadata.creation_timestamp).max();
-    let left = snapshots.iter().filter(|it| {
-        let made = it.metadata.creation_timestamp;
-        it.status.is_none()
-            && it.metadata.deletion_timestamp.is_none()
-            && older(facts, made, CURRENT)
-            && (last_served.is_none() || made > last_served)
-    });
-    let left: Vec<&VolumeSnapshot> = left.collect();
-    let Some(first) = left.iter().min_by_key(|it| it.metadata.creation_timestamp) else { return Ok(None) };
-    let objects: Vec<ObjectRef> = left.iter().map(|it| ObjectRef::of::<VolumeSnapshot>(&it.metadata)).collect();
-    let summary = say!(
-        "no snapshot controller runs in this cluster: {} wait, and nobody has looked at them",
-        name_some(&objects, 0)
-    );
+    let all = snapshots(facts)?;
+    let made = |it: &VolumeSnapshot| it.metadata.creation_timestamp;
+    let last_served = all.iter().filter(|it| it.status.is_some()).filter_map(made).max();
+    let left = || all.iter().filter(|it| is_untouched(it) && older(facts, made(it), UNSEEN) && made(it) > last_served);
+    let mut objects: Vec<ObjectRef> = left().map(|it| ObjectRef::of::<VolumeSnapshot>(&it.metadata)).collect();
+    let names = name_some(&objects, 0);
+    let summary = say!("no snapshot controller runs in this cluster: {} wait, and nobody has looked at them", names);
+    objects.truncate(OPEN_AT_MOST + 1);
     let status = objects.iter().take(3).map(|object| Evidence::field(object, "status", "none"));
-    let status: Vec<Evidence> = status.collect();
-    let mut objects = objects.into_iter();
-    let object = objects.next().unwrap_or_else(|| ObjectRef::of::<VolumeSnapshot>(&first.metadata));
-    let finding = Finding::warning(object, summary, remedy).also(objects.take(OPEN_AT_MOST));
-    Ok(Some(finding.since(first.metadata.creation_timestamp).evidence(status)))
-}
-
-fn not_looked_at(snapshot: &VolumeSnapshot, event: &Event, remedy: Remedy) -> Finding {
-    let object = ObjectRef::of::<VolumeSnapshot>(&snapshot.metadata);
-    let name = &object.name;
-    let summary = say!("no snapshot controller looked at VolumeSnapshot {}: none runs in this cluster", name);
-    Finding::warning(object.clone(), summary, remedy)
-        .at([claim(event)])
-        .since(snapshot.metadata.creation_timestamp)
-        .evidence([Evidence::field(&object, "status", "none"), Evidence::event(event)])
+    let finding = about(Severity::Warning, &objects, summary, remedy);
+    Ok(finding.map(|finding| finding.since(left().filter_map(made).min()).evidence(status)))
 }
 
 #[cfg(test)]

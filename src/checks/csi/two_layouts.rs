@@ -2,9 +2,9 @@ use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 
-use super::{Plugin, driver_object, plugins};
+use super::{Plugin, about, driver_object, or_advice, plugins};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::lang::listed;
 use crate::objects::kube::Meta;
@@ -77,36 +77,31 @@ fn layouts(old: &[&Plugin<'_>], new: &[&Plugin<'_>]) -> Option<Finding> {
     let names = |plugins: &[&Plugin<'_>]| listed(plugins.iter().map(|plugin| plugin.object()));
     let summary = say!("{} runs in two layouts: {} beside {}", first.driver(), names(old), names(new));
     let ns = &first.metadata.namespace;
-    let mut remedy = Remedy::proved(say!(
+    let remedy = Remedy::proved(say!(
         "if ROOK_USE_CSI_OPERATOR is true, or Rook is 1.20 or later, delete the workloads of the classic layout, one by one; drain a node first where ceph-fuse or rbd-nbd mounts live in its node plugin"
-    ))
-    .command(format!("kubectl -n {ns} get configmap rook-ceph-operator-config -o yaml | grep ROOK_USE_CSI_OPERATOR"));
-    for plugin in old {
-        let kind = plugin.kind.kind.to_lowercase();
-        remedy = remedy.command(format!("kubectl -n {ns} delete {kind} {}", plugin.metadata.name));
-    }
-    let evidence = |plugin: &&&Plugin<'_>| {
+    ));
+    let remedy = old.iter().fold(remedy, |remedy, plugin| {
+        let delete = format!("kubectl -n {ns} delete {} {}", plugin.kind.kind.to_lowercase(), plugin.metadata.name);
+        remedy.later("if the operator is set to the ceph-csi-operator, and no such mount lives in it", &delete)
+    });
+    let evidence = |plugin: &&Plugin<'_>| {
         Evidence::field(&plugin.object(), "status", format!("{} of {} ready", plugin.ready, plugin.wanted))
     };
     let finding = Finding::warning(first.object(), summary, remedy)
         .also(old.iter().skip(1).chain(new).map(|plugin| plugin.object()))
         .also([driver_object(first.driver())])
-        .evidence(old.iter().chain(new).collect::<Vec<_>>().iter().map(evidence));
+        .evidence(old.iter().chain(new).map(evidence));
     Some(finding)
 }
 
 fn namespaces(driver: &str, metas: &[&Meta]) -> Option<Finding> {
     let objects: Vec<ObjectRef> =
         metas.iter().map(|meta| ObjectRef::new(kinds::DAEMON_SET, &meta.namespace, &meta.name)).collect();
-    let (first, rest) = objects.split_first()?;
+
     let summary = say!("{} is served by node plugins of several namespaces: {}", driver, listed(&objects));
     let remedy = Remedy::proved(say!(
         "keep the node plugins of one operator, or give the other operator's drivers a name of their own (its namespace, or CSI_DRIVER_NAME_PREFIX)"
-    ))
-    .command("kubectl get daemonsets,deployments -A | grep -e csi-rbdplugin -e csi-cephfsplugin -e csi.ceph.com");
-    let finding = Finding::warning(first.clone(), summary, remedy)
-        .also(rest.iter().cloned())
-        .also([driver_object(driver)])
-        .evidence(objects.iter().map(|object| Evidence::field(object, "--drivername", driver)));
-    Some(finding)
+    ));
+    let finding = about(Severity::Warning, &objects, summary, or_advice(remedy))?.also([driver_object(driver)]);
+    Some(finding.evidence(objects.iter().map(|object| Evidence::field(object, "--drivername", driver))))
 }

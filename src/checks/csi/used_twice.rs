@@ -1,5 +1,7 @@
 //! Two pods on two nodes that want one volume, which one node at a time may use: who has to give way.
 
+use super::or_advice;
+use super::volume_files_slow::patch_template;
 use super::volume_stuck_attached::Held;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::tables::VolumeRow;
@@ -41,7 +43,7 @@ pub(super) fn explain(facts: &Facts<'_>, pod: &Pod, rows: &[&VolumeRow], finding
     let summary =
         say!("pod {} waits for {}, which is ReadWriteOnce and used on {} by pod {}", name, claim, node, other);
     let evidence = Evidence::field(&ObjectRef::pod(user), "spec.volumes", format!("{claim} on {node}"));
-    Ok(Finding { summary, remedy: remedy(&claim, node, pod, Some(user)), ..finding }
+    Ok(Finding { summary, remedy: or_advice(remedy(&claim, node, pod, Some(user))), ..finding }
         .evidence([evidence])
         .lacks(Some(&[])))
 }
@@ -52,8 +54,7 @@ fn remedy(claim: &str, node: &str, pod: &Pod, user: Option<&Pod>) -> Remedy {
             "end the pod that uses {} on {}; if a Deployment makes both, give it the strategy Recreate, as the access mode allows one node at a time",
             claim,
             node
-        ))
-        .command(format!("kubectl -n {} get pods -o wide", pod.metadata.namespace));
+        ));
     };
     let ns = &user.metadata.namespace;
     if pod.workload() != Some((kind, owner)) {
@@ -61,19 +62,17 @@ fn remedy(claim: &str, node: &str, pod: &Pod, user: Option<&Pod>) -> Remedy {
             "Run {} and the waiting pod, which is of another workload, on one node (podAffinity in the waiting one), or move the data to a ReadWriteMany claim of a StorageClass for CephFS. Until then the waiting pod gets the volume when the other one has ended",
             format!("{kind} {owner}")
         ));
-        let Some((kind @ ("Deployment" | "StatefulSet"), waiting)) = pod.workload() else {
+        let there = serde_json::json!({"nodeSelector": {"kubernetes.io/hostname": node}}).to_string();
+        let can_move = pod.workload().is_some_and(|(kind, _)| kind != "DaemonSet");
+        let Some(patch) = patch_template(pod, &there).filter(|_| can_move) else {
             return match kind {
                 "Deployment" | "StatefulSet" => remedy.later(
                     &format!("to hand the volume over, if {owner} may stop"),
                     &format!("kubectl -n {ns} scale {} {owner} --replicas=0", kind.to_lowercase()),
                 ),
-                _ => remedy.command(format!("kubectl -n {ns} get pods -o wide")),
+                _ => remedy,
             };
         };
-        let there =
-            serde_json::json!({"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/hostname": node}}}}});
-        let patch =
-            format!("kubectl -n {ns} patch {} {waiting} -p {}", kind.to_lowercase(), quoted(&there.to_string()));
         return remedy.later(&format!("if both may use the files at once, and the other stays on {node}"), &patch);
     }
     if kind != "Deployment" {

@@ -1,13 +1,11 @@
-use std::collections::BTreeMap;
-
-use jiff::SignedDuration;
-
-use super::{ceph_classes, name_some};
+use super::events::{current, newest_by, subject};
+use super::{about, ceph_classes, grouped, name_some, or_advice};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::{Facts, Gap, Select, both};
 use crate::objects::kube::{Claim, Event, Pod};
 use crate::say;
+use crate::shell::quoted;
 
 check! {
     /// # What it looks at
@@ -35,107 +33,75 @@ check! {
     breaks: Files,
 }
 
-const CURRENT: SignedDuration = SignedDuration::from_mins(15);
 /// What the kubelet says since 1.34 while it changes owners.
 const OWNERS: &str = "VolumePermissionChangeInProgress";
 /// What CRI-O says of a container that it could not make in time.
 const LABELS: &str = "stage container volume configuration";
 
-/// What is done to every file.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Change {
-    Owner,
-    Label,
-}
+/// With it the kubelet looks at the top folder alone.
+pub(super) const ON_ROOT_MISMATCH: &str = r#"{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}"#;
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let events = |reason: &str| facts.list::<Event>(None, Select::field(format!("reason={reason}")));
     let ((owners, failed), classes) = both(both(events(OWNERS), events("Failed")), ceph_classes(facts))?;
-    let labels = failed.iter().filter(|event| event.message.contains(LABELS)).map(|event| (event, Change::Label));
-    let told = owners.iter().map(|event| (event, Change::Owner)).chain(labels);
-    let is_current = |event: &Event| event.last_seen().is_some_and(|at| facts.now().duration_since(at) <= CURRENT);
-    let mut newest: BTreeMap<(&str, &str), (&Event, Change)> = BTreeMap::new();
-    for (event, change) in told.filter(|(event, _)| is_current(event)) {
-        let about = &event.involved_object;
-        let known = newest.entry((&about.namespace, &about.name)).or_insert((event, change));
-        if known.0.last_seen() < event.last_seen() {
-            *known = (event, change);
-        }
-    }
-    if newest.is_empty() {
-        return Ok(Answered::passed());
-    }
-    let pods = facts.each(newest, |facts, ((ns, name), _)| {
-        let pod = facts.object::<Pod>(ns, name)?.filter(|pod| pod.status.phase == "Pending");
-        let volumes = pod.into_iter().flat_map(|pod| &pod.spec.volumes);
-        for volume in volumes.filter(|volume| !volume.persistent_volume_claim.claim_name.is_empty()) {
-            let claim = facts.object::<Claim>(ns, &volume.persistent_volume_claim.claim_name)?;
-            if claim.is_some_and(|claim| classes.contains_key(claim.spec.storage_class_name.as_str())) {
-                return Ok(pod);
+    let told = owners.iter().chain(failed.iter().filter(|event| event.message.contains(LABELS)));
+    let pods =
+        facts.each(newest_by(current(facts, told), |event| Some(subject(event))), |facts, ((ns, name), _)| {
+            let pod = facts.object::<Pod>(ns, name)?.filter(|pod| pod.status.phase == "Pending");
+            for name in pod.into_iter().flat_map(Pod::claims) {
+                let claim = facts.object::<Claim>(ns, &name)?;
+                if claim.is_some_and(|claim| classes.contains_key(claim.spec.storage_class_name.as_str())) {
+                    return Ok(pod);
+                }
             }
-        }
-        Ok(None)
-    })?;
-    let mut groups: BTreeMap<Group<'_>, Vec<(&Pod, &Event)>> = BTreeMap::new();
-    for ((_, (event, change)), pod) in &pods.seen {
-        let Some(pod) = pod else { continue };
-        let group = (*change, pod.workload(), pod.metadata.namespace.as_str());
-        groups.entry(group).or_default().push((pod, event));
-    }
-    let findings = groups.into_iter().filter_map(|((change, workload, ns), pods)| finding(change, workload, ns, &pods));
-    Ok(Answered::judged(findings.collect()).blind(pods.blind))
+            Ok(None)
+        })?;
+    let groups =
+        grouped(pods.seen.into_iter().filter_map(|(((ns, _), event), pod)| {
+            Some(((event.reason != OWNERS, pod?.workload(), ns), (pod?, event)))
+        }));
+    Ok(Answered::judged(groups.values().filter_map(|pods| finding(pods)).collect()).blind(pods.blind))
 }
 
-/// What is done to the files, the workload of the pods, and their namespace.
-type Group<'p> = (Change, Option<(&'p str, &'p str)>, &'p str);
+/// The command that merges this into the specification of a pod, if its workload has a template that can be changed.
+pub(super) fn patch_template(pod: &Pod, spec: &str) -> Option<String> {
+    let (kind, name) = pod.workload().filter(|(kind, _)| ["Deployment", "StatefulSet", "DaemonSet"].contains(kind))?;
+    let patch = quoted(&format!(r#"{{"spec":{{"template":{{"spec":{spec}}}}}}}"#));
+    Some(format!("kubectl -n {} patch {} {name} -p {patch}", pod.metadata.namespace, kind.to_lowercase()))
+}
 
-fn finding(change: Change, workload: Option<(&str, &str)>, ns: &str, pods: &[(&Pod, &Event)]) -> Option<Finding> {
+/// Of the pods of one workload, to whose files the same is done.
+fn finding(pods: &[(&Pod, &Event)]) -> Option<Finding> {
+    let (pod, event) = pods.first()?;
     let objects: Vec<ObjectRef> = pods.iter().map(|(pod, _)| ObjectRef::pod(pod)).collect();
-    let first = objects.first()?.clone();
     let names = name_some(&objects, 0);
-    let (summary, remedy) = match change {
-        Change::Owner => (
+    let (summary, remedy) = if event.reason == OWNERS {
+        let remedy = Remedy::proved(say!(
+            "set fsGroupChangePolicy to OnRootMismatch in the securityContext of the pod template: then only the top folder is looked at"
+        ));
+        (
             say!(
                 "{} waits while the kubelet changes the owner of every file in its volume to the fsGroup of the pod",
                 names
             ),
-            Remedy::proved(say!(
-                "set fsGroupChangePolicy to OnRootMismatch in the securityContext of the pod template: then only the top folder is looked at"
-            )),
-        ),
-        Change::Label => (
+            patch_template(pod, ON_ROOT_MISMATCH).into_iter().fold(remedy, Remedy::command),
+        )
+    } else {
+        const WHEN: &str = "with seLinuxMount in the CSIDriver, the feature gate SELinuxMount, and a level in the pod's seLinuxOptions";
+        let remedy = Remedy::proved(say!(
+            "let the whole volume be mounted with one label: set seLinuxMount to true in the CSIDriver and seLinuxChangePolicy to MountOption in the pod (Kubernetes 1.33 or later), or mount it with the option context=... of the StorageClass. With CRI-O a RuntimeClass with the annotation io.kubernetes.cri-o.TrySkipVolumeSELinuxLabel skips files that are labelled already"
+        ));
+        let patch = patch_template(pod, r#"{"securityContext":{"seLinuxChangePolicy":"MountOption"}}"#);
+        (
             say!(
                 "{} does not start: the container runtime gives every file in its volume an SELinux label, and does not finish in time",
                 names
             ),
-            Remedy::proved(labels_at_once()),
-        ),
+            patch.iter().fold(remedy, |remedy, patch| remedy.later(WHEN, patch)),
+        )
     };
-    let policy = r#"{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}"#;
-    let remedy = match (change, workload) {
-        (Change::Owner, Some((kind @ ("Deployment" | "StatefulSet" | "DaemonSet"), name))) => {
-            remedy.command(format!("kubectl -n {ns} patch {} {name} -p '{policy}'", kind.to_lowercase()))
-        }
-        (Change::Label, Some((kind @ ("Deployment" | "StatefulSet" | "DaemonSet"), name))) => {
-            let policy = r#"{"spec":{"template":{"spec":{"securityContext":{"seLinuxChangePolicy":"MountOption"}}}}}"#;
-            remedy.later(
-                "with seLinuxMount in the CSIDriver, the feature gate SELinuxMount, and a level in the pod's seLinuxOptions",
-                &format!("kubectl -n {ns} patch {} {name} -p '{policy}'", kind.to_lowercase()),
-            )
-        }
-        _ => remedy.command(format!("kubectl -n {ns} describe pod {}", first.name)),
-    };
-    Some(
-        Finding::new(Severity::Warning, first, summary, remedy)
-            .also(objects.into_iter().skip(1))
-            .at(pods.iter().map(|(pod, _)| Place::node(&pod.spec.node_name)))
-            .since(pods.iter().filter_map(|(_, event)| event.first_seen()).min())
-            .evidence(pods.iter().take(3).map(|(_, event)| Evidence::event(event))),
-    )
-}
-
-fn labels_at_once() -> Text {
-    say!(
-        "let the whole volume be mounted with one label: set seLinuxMount to true in the CSIDriver and seLinuxChangePolicy to MountOption in the pod (Kubernetes 1.33 or later), or mount it with the option context=... of the StorageClass. With CRI-O a RuntimeClass with the annotation io.kubernetes.cri-o.TrySkipVolumeSELinuxLabel skips files that are labelled already"
-    )
+    let finding = about(Severity::Warning, &objects, summary, or_advice(remedy))?
+        .at(pods.iter().map(|(pod, _)| Place::node(&pod.spec.node_name)))
+        .since(pods.iter().filter_map(|(_, event)| event.first_seen()).min());
+    Some(finding.evidence(pods.iter().take(3).map(|(_, event)| Evidence::event(event))))
 }

@@ -1,18 +1,13 @@
-use std::collections::BTreeMap;
-
-use jiff::SignedDuration;
-
 use super::errors::Cause;
-use super::{by_hand, ceph_classes, class_objects, driver_object, kept_claim, name_some};
+use super::events::{current, newest_by, subject};
+use super::{about, by_hand, ceph_classes, class_objects, driver_object, grouped, kept_claim, name_some};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Cluster, Facts, Gap, both, kinds};
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::say;
 
-/// Provisioner and resizer try again every few minutes; an older event says nothing of now.
-const CURRENT: SignedDuration = SignedDuration::from_mins(15);
 const DELETED: &str = "deleted";
 const RESIZED: &str = "resized";
 
@@ -58,12 +53,10 @@ struct Failing<'s> {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let ((deletes, resizes), (classes, claims)) =
-        both(both(facts.delete_events(), facts.resize_events()), both(ceph_classes(facts), facts.claims()))?;
-    let (mut findings, unseen) = kept_claim::findings(facts, claims, |class| classes.contains_key(class))?;
-    let deletes = newest(facts, deletes);
-    let resizes = newest(facts, resizes);
+    let ((deletes, resizes), classes) = both(both(facts.delete_events(), facts.resize_events()), ceph_classes(facts))?;
+    let [deletes, resizes] = [deletes, resizes].map(|all| newest_by(current(facts, all), |it| Some(subject(it))));
     let mut blind = Vec::new();
+    let mut findings = kept_claim::findings(facts, |class| classes.contains_key(class), &mut blind)?;
     if !deletes.is_empty() {
         let rows = facts.volumes()?;
         let of_hand = deletes.keys().filter(|(_, name)| {
@@ -99,35 +92,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Some(Failing { object: ObjectRef::of::<Claim>(meta), driver, class: Some(class), event, claim: Some(name) })
     });
     findings.extend(by_cause(facts.cluster()?, growing, RESIZED));
-    Ok(Answered::judged(findings).blind(claims.blind).blind(blind).blind(unseen))
+    Ok(Answered::judged(findings).blind(claims.blind).blind(blind))
 }
 
 fn of_pod(event: &Event) -> bool {
     event.involved_object.kind == "Pod"
 }
 
-/// The newest current event of each object, by namespace and name.
-fn newest<'s>(facts: &Facts<'_>, events: &'s [Event]) -> BTreeMap<(&'s str, &'s str), &'s Event> {
-    let mut newest: BTreeMap<(&str, &str), &Event> = BTreeMap::new();
-    for event in events {
-        let seen = event.last_seen();
-        if seen.is_some_and(|seen| facts.now().duration_since(seen) <= CURRENT) {
-            let about = &event.involved_object;
-            let known = newest.entry((&about.namespace, &about.name)).or_insert(event);
-            if seen > known.last_seen() {
-                *known = event;
-            }
-        }
-    }
-    newest
-}
-
 /// Objects of one driver on which one operation fails for one reason share a finding.
 fn by_cause<'s>(cluster: &Cluster, failing: impl Iterator<Item = Failing<'s>>, done: &str) -> Vec<Finding> {
-    let mut groups: BTreeMap<(&str, Cause), Vec<Failing<'_>>> = BTreeMap::new();
-    for one in failing {
-        groups.entry((one.driver, Cause::of(&one.event.message))).or_default().push(one);
-    }
+    let groups = grouped(failing.map(|one| ((one.driver, Cause::of(&one.event.message)), one)));
     groups.iter().filter_map(|((driver, cause), group)| finding(cluster, driver, *cause, group, done)).collect()
 }
 
@@ -140,13 +114,7 @@ fn finding(cluster: &Cluster, driver: &str, cause: Cause, group: &[Failing<'_>],
     } else {
         say!("{} cannot be resized: {}", names, why)
     };
-    let ObjectRef { namespace, name, .. } = &first.object;
-    let command = match namespace.as_str() {
-        "" => format!("kubectl describe pv {name}"),
-        ns => format!("kubectl -n {ns} describe pvc {name}"),
-    };
-    let finding = Finding::warning(first.object.clone(), summary, cause.remedy(cluster, driver, None, command))
-        .also(group.iter().skip(1).map(|one| one.object.clone()))
+    let finding = about(Severity::Warning, &objects, summary, cause.remedy(cluster, driver, None))?
         .also([driver_object(driver)])
         .also(class_objects(group.iter().filter_map(|one| one.class)))
         .detail(done)

@@ -2,7 +2,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::{driver_object, is_ceph_driver, is_young, kept_mount, unmounted, used_twice};
+use super::events::{UNMOUNTED, current, pod_of, unmounted};
+use super::{driver_object, is_ceph_driver, is_young, kept_mount, or_advice, used_twice};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::facts::tables::{AttachmentRow, NodeRow, VolumeRow};
@@ -67,10 +68,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let mut findings = Vec::new();
     let mut blind = read.blind;
-    let lost = facts
-        .each(by_node.keys().filter(|node| is_away(node)).copied().collect::<Vec<_>>(), |facts, node| {
-            since(facts, node, nodes)
-        })?;
+    let away: Vec<&str> = by_node.keys().copied().filter(|node| is_away(node)).collect();
+    let lost = facts.each(away, |facts, node| since(facts, node, nodes))?;
     for (node, since) in &lost.seen {
         let is_old = since.is_none_or(|since| facts.now().duration_since(since) >= LOST);
         let held = by_node.remove(node).unwrap_or_default();
@@ -100,13 +99,10 @@ fn waiting<'s>(facts: &Facts<'s>) -> Result<(BTreeMap<&'s str, &'s Event>, Vec<U
     let ((attaches, mounts), volumes) = both(both(facts.attach_events(), facts.mount_events()), facts.volumes())?;
     let mut waiting = BTreeMap::new();
     // The kubelet names the volumes of the pod, and says it as long as the pod waits.
-    let told = mounts.iter().filter(|event| event.message.contains(unmounted::WORDS));
-    let told = told.filter(|event| event.last_seen().is_some_and(|at| facts.now().duration_since(at) <= LOST * 3));
-    let pods = facts.each(told, |facts, event| {
-        facts.object::<Pod>(&event.involved_object.namespace, &event.involved_object.name)
-    })?;
+    let told = current(facts, mounts).filter(|event| event.message.contains(UNMOUNTED));
+    let pods = facts.each(told, |facts, event| pod_of(facts, event))?;
     for (event, pod) in pods.seen {
-        let rows = pod.into_iter().flat_map(|pod| unmounted::volumes(pod, &event.message, volumes));
+        let rows = pod.into_iter().flat_map(|pod| unmounted(pod, &event.message, volumes));
         waiting.extend(rows.map(|row| (row.name.as_str(), event)));
     }
     // Kubernetes says it once, however long the pod waits.
@@ -128,8 +124,8 @@ fn held<'s>(
 ) -> Result<Option<Held<'s>>, Gap> {
     let row = volumes.iter().find(|row| row.name == attachment.volume);
     let Some((ns, name)) = row.and_then(|row| row.claim.split_once('/')) else { return Ok(None) };
-    let waiting = |event: &Event| facts.object::<Pod>(&event.involved_object.namespace, &event.involved_object.name);
-    let (claim, pod) = both(facts.object::<Claim>(ns, name), event.map(waiting).transpose())?;
+
+    let (claim, pod) = both(facts.object::<Claim>(ns, name), event.map(|event| pod_of(facts, event)).transpose())?;
     let waits = |pod: &&Pod| {
         pod.status.phase == "Pending"
             && pod.metadata.deletion_timestamp.is_none()
@@ -183,11 +179,9 @@ fn on_lost_node(node: &str, is_gone: bool, since: Option<Timestamp>, held: &[Hel
 /// The taint is only tried out: applied to a node that still runs it lets two nodes write to one volume.
 fn of_dark_node(node: &str) -> Remedy {
     Remedy::proved(say!(
-        "bring {} back; only if it is proven to be powered off, and stays so, taint it out-of-service (the last command without --dry-run=server): its pods are then removed and its volumes detached; take the taint away before it boots again",
+        "bring {} back; only if it is proven to be powered off, and stays so, taint it out-of-service (the command without --dry-run=server): its pods are then removed and its volumes detached; take the taint away before it boots again",
         node
     ))
-    .command(format!("kubectl get volumeattachments | grep {node}"))
-    .command(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}"))
     .command(format!(
         "kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute --dry-run=server"
     ))
@@ -198,8 +192,7 @@ fn of_gone_node(node: &str, held: &[Held<'_>]) -> Remedy {
     let remedy = Remedy::proved(say!(
         "wait up to ten minutes: the node object of {} is gone, so Kubernetes detaches its volumes by itself. If one stays, prove that the machine is powered off, then delete that VolumeAttachment: while the machine runs, two nodes could write to one volume",
         node
-    ))
-    .command(format!("kubectl get volumeattachments | grep {node}"));
+    ));
     held.iter().take(4).fold(remedy, |remedy, held| {
         let delete = format!("kubectl delete volumeattachment {}", held.attachment.name);
         remedy.later("if it stays, and the machine is proven to be powered off", &delete)
@@ -216,17 +209,17 @@ fn not_let_go(held: &Held<'_>, event: &Event) -> Finding {
         node
     );
     let remedy = Remedy::proved(say!(
-        "read the log of the driver's node plugin on {} to find what still holds the volume, and end that: the volume is then detached. Delete no VolumeAttachment while the volume may still be mounted",
+        "end what still holds the volume on {}, a mount or a process there: the volume is then detached. Delete no VolumeAttachment while the volume may still be mounted",
         node
-    ));
+    ))
+    .command(format!("grep -l {} /proc/*/mountinfo  # on {node}: the processes that still have it mounted", held.attachment.volume));
     held.finding(event, summary, remedy)
 }
 
 impl Held<'_> {
     pub fn finding(&self, event: &Event, summary: Text, remedy: Remedy) -> Finding {
         let metadata = &self.claim.metadata;
-        let remedy = remedy.command(format!("kubectl -n {} describe pvc {}", metadata.namespace, metadata.name));
-        Finding::warning(ObjectRef::of::<Claim>(metadata), summary, remedy)
+        Finding::warning(ObjectRef::of::<Claim>(metadata), summary, or_advice(remedy))
             .also([driver_object(&self.attachment.attacher)])
             .at([Place::node(&self.attachment.node), Place::Volume(self.name())])
             .since(event.first_seen())

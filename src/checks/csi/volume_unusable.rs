@@ -2,13 +2,15 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
-use super::failing_apps::{current, failed_jobs, last_failed, last_run, restarting, unless_blind};
+use super::events::subject;
+use super::failing_apps::{failing, last_run, troubles, unless_blind};
+use super::fault::Fault;
 use super::settings::fs_group_policy;
-use super::volume_fault::{Fault, Reason, Use};
-use super::{ceph_classes, dead_mount, file_limits, name_some};
+use super::volume_fault::{Reason, Use};
+use super::{about, ceph_classes, claim_place, dead_mount, file_limits, grouped, name_some, optional};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place};
-use crate::facts::{Facts, Gap, LogLine, Settled, Unknown, both};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
+use crate::facts::{Facts, Gap, Settled, Unknown, both};
 use crate::objects::kube::{Claim, ContainerStatus, CsiDriver, Event, PersistentVolume, Pod, Volume, VolumeMount};
 use crate::say;
 
@@ -43,68 +45,26 @@ check! {
 /// A pod that cannot use a volume: what is said of it, and what is known of the volume.
 struct Told<'s> {
     fault: Fault,
-    said: Said<'s>,
+    /// None if it has not noticed yet.
+    said: Option<Evidence>,
+    since: Option<Timestamp>,
     at: Use<'s>,
-}
-
-/// Words about a file, and whose.
-#[derive(Clone, Copy)]
-enum Said<'s> {
-    Line(&'s LogLine),
-    Event(&'s Event),
-    /// It may not have noticed yet.
-    Nothing,
-}
-
-impl Said<'_> {
-    fn text(&self) -> &str {
-        match self {
-            Self::Line(line) => &line.text,
-            Self::Event(event) => &event.message,
-            Self::Nothing => "",
-        }
-    }
-
-    fn since(&self) -> Option<Timestamp> {
-        match self {
-            Self::Line(line) => line.at,
-            Self::Event(event) => event.first_seen(),
-            Self::Nothing => None,
-        }
-    }
-
-    fn evidence(&self, at: &Use<'_>) -> Option<Evidence> {
-        let metadata = &at.pod.metadata;
-        match self {
-            Self::Line(line) => Some(Evidence::log(&metadata.namespace, &metadata.name, at.container, line)),
-            Self::Event(event) => Some(Evidence::event(event)),
-            Self::Nothing => None,
-        }
-    }
 }
 
 /// A claim of Ceph and the volume of the pod that it is.
 type Mine<'s> = (&'s Volume, &'s Claim);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let events = both(current(facts, "Failed"), current(facts, "Unhealthy"));
-    let ((restarting, classes), (failed, unhealthy)) = both(both(restarting(facts), ceph_classes(facts)), events)?;
-    let jobs = failed_jobs(facts)?;
-    let mut pods: BTreeMap<(&str, &str), Vec<&Event>> = restarting.into_iter().map(|pod| (pod, Vec::new())).collect();
-    for event in failed.into_iter().chain(unhealthy).filter(|event| kubelet_words(&event.message).is_some()) {
-        let about = &event.involved_object;
-        pods.entry((&about.namespace, &about.name)).or_default().push(event);
-    }
-    let given_up = jobs.seen.iter().filter_map(|(about, pods)| {
-        let (last, mut well) = last_failed(&about.name, pods)?;
-        // The next one has used the same volume well since.
-        let is_over = well.any(|pod| pod.claims().any(|claim| last.claims().any(|own| own == claim)));
-        (!is_over).then_some((about.namespace.as_str(), last.metadata.name.as_str()))
-    });
-    pods.extend(given_up.map(|pod| (pod, Vec::new())));
+    let events = both(troubles(facts, "Failed"), troubles(facts, "Unhealthy"));
+    let share_a_claim = |one: &Pod, other: &Pod| one.claims().any(|claim| other.claims().any(|own| own == claim));
+    let (((ended, unseen), classes), (failed, unhealthy)) =
+        both(both(failing(facts, share_a_claim), ceph_classes(facts)), events)?;
+    let mut pods: BTreeMap<(&str, &str), Vec<&Event>> = ended.into_iter().map(|pod| (pod, Vec::new())).collect();
+    let of_files = failed.into_iter().chain(unhealthy).filter(|event| kubelet_words(&event.message).is_some());
+    pods.extend(grouped(of_files.map(|event| (subject(event), event))));
     let behind = dead_mount::left_behind(facts, &classes)?;
     if (pods.is_empty() && behind.is_empty()) || classes.is_empty() {
-        return Ok(Answered::passed().blind(jobs.blind));
+        return Ok(Answered::passed().blind(unseen));
     }
     let is_ceph = |claim: &Claim| classes.contains_key(claim.spec.storage_class_name.as_str());
     let told = facts.each(pods, |facts, ((ns, name), events)| match facts.object::<Pod>(ns, name)? {
@@ -114,7 +74,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let unnoticed = facts.each(behind, |facts, (pod, claim)| {
         let mut containers = pod.containers().map(|(container, _)| container.name.as_str());
         let found = containers.find_map(|name| used(facts, pod, name, claim).transpose()).transpose()?;
-        Ok(found.map(|at| Told { fault: Fault::CutOff, said: Said::Nothing, at }))
+        Ok(found.map(|at| Told { fault: Fault::CutOff, said: None, since: None, at }))
     })?;
     let told_of = told.seen.into_iter().filter_map(|(_, told)| told);
     let mut groups: BTreeMap<_, Vec<Told<'_>>> = BTreeMap::new();
@@ -128,7 +88,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
     }
     let findings = facts.each(groups.into_values(), |facts, group| finding(facts, group))?;
-    let blind = [told.blind, jobs.blind, findings.blind].into_iter().flatten();
+    let blind = [told.blind, unseen, findings.blind].into_iter().flatten();
     Ok(Answered::judged(findings.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(blind))
 }
 
@@ -185,11 +145,11 @@ fn told<'s>(
     let by_kubelet = events.iter().filter(|_| !pod.is_ready()).find_map(|event| {
         let fault = kubelet_words(&event.message)?;
         let (container, (_, claim)) = meant(pod, &event.message, fault, &claims)?;
-        Some((fault, Said::Event(event), container, claim))
+        Some((fault, event, container, claim))
     });
-    if let Some((fault, said, container, claim)) = by_kubelet {
+    if let Some((fault, event, container, claim)) = by_kubelet {
         let at = used(facts, pod, container, claim)?;
-        return Ok(at.map(|at| Told { fault, said, at }));
+        return Ok(at.map(|at| Told { fault, said: Some(Evidence::event(event)), since: event.first_seen(), at }));
     }
     // Who is killed for memory says nothing of that.
     let is_killed = |status: &&ContainerStatus| status.terminated().is_some_and(|end| end.reason == "OOMKilled");
@@ -209,7 +169,8 @@ fn told<'s>(
         let Some((fault, line, claim)) = said.min_by_key(|(fault, ..)| *fault) else { continue };
         let Some(at) = used(facts, pod, &status.name, claim)? else { continue };
         if fault.is_of_volume(&at) {
-            return Ok(Some(Told { fault, said: Said::Line(line), at }));
+            let said = Evidence::log(&pod.metadata.namespace, &pod.metadata.name, &status.name, line);
+            return Ok(Some(Told { fault, said: Some(said), since: line.at, at }));
         }
     }
     unless_blind(blind)
@@ -235,14 +196,10 @@ fn used<'s>(facts: &Facts<'s>, pod: &'s Pod, container: &'s str, claim: &'s Clai
     let volume = pod.spec.volumes.iter().find(of_claim);
     let Some(mount) = volume.and_then(|volume| mount_of(pod, container, volume)) else { return Ok(None) };
     let volume = facts.object::<PersistentVolume>("", &claim.spec.volume_name).settled()?.ok().flatten();
-    let driver = match volume {
-        Some(volume) => facts.object::<CsiDriver>("", &volume.spec.csi.driver).settled()?.ok().flatten(),
-        None => None,
-    };
-    let policy = match driver.map(|driver| driver.metadata.name.as_str()) {
-        Some(name) => Some(fs_group_policy(name).change(facts, &[name], &"File".into())?),
-        None => None,
-    };
+    let driver = volume.map(|volume| optional(facts.object::<CsiDriver>("", &volume.spec.csi.driver)));
+    let driver = driver.transpose()?.flatten().flatten();
+    let name = driver.map(|driver| driver.metadata.name.as_str());
+    let policy = name.map(|name| fs_group_policy(name).change(facts, &[name], &"File".into())).transpose()?;
     Ok(Some(Use { pod, container, mount, claim, volume, driver, policy }))
 }
 
@@ -256,45 +213,39 @@ fn named<'s>(pod: &'s Pod, container: &str, line: &str, fault: Fault, claims: &[
     let mut mounted = claims.iter().copied().filter(|(volume, _)| mount_of(pod, container, volume).is_some());
     // What the container may not write to then is its own image.
     let is_of_image = fault == Fault::ReadOnly
-        && pod.containers().any(|(it, _)| it.name == container && it.security_context.read_only_root_filesystem);
+        && pod.container(container).is_some_and(|it| it.security_context.read_only_root_filesystem);
     let first = mounted.next().filter(|_| is_nameless && !is_of_image && fault.is_of_files(line))?;
     mounted.next().is_none().then_some(first)
 }
 
 fn mount_of<'s>(pod: &'s Pod, container: &str, volume: &Volume) -> Option<&'s VolumeMount> {
-    let (container, _) = pod.containers().find(|(it, _)| it.name == container)?;
-    container.volume_mounts.iter().find(|mount| mount.name == volume.name)
+    pod.container(container)?.volume_mounts.iter().find(|mount| mount.name == volume.name)
 }
 
 fn finding(facts: &Facts<'_>, group: &[Told<'_>]) -> Result<Option<Finding>, Gap> {
-    let Some(Told { fault, said, at }) = group.first() else { return Ok(None) };
-    let nearer = match dead_mount::reason(facts, *fault, said.text(), at)? {
+    let Some(Told { fault, said, at, .. }) = group.first() else { return Ok(None) };
+    let said = said.as_ref().map_or("", |said| &said.excerpt);
+    let nearer = match dead_mount::reason(facts, *fault, said, at)? {
         Some(reason) => Some(reason),
-        None => file_limits::reason(facts, *fault, said.text(), at)?,
-    };
-    let known = || {
-        let (why, remedy) = fault.told(at)?;
-        Some(Reason { lacks: fault.lacks(at), ..Reason::new(why, remedy, Vec::new()) })
+        None => file_limits::reason(facts, *fault, said, at)?,
     };
     let grows = (nearer.is_none() && *fault == Fault::Full && at.is_to_grow())
         .then(|| ObjectRef::of::<Claim>(&at.claim.metadata));
-    let Some(Reason { why, remedy, evidence, also, lacks }) = nearer.or_else(known) else { return Ok(None) };
+    let Some(Reason { why, remedy, evidence, also, lacks }) = nearer.or_else(|| fault.reason(at)) else {
+        return Ok(None);
+    };
     let mut objects: Vec<ObjectRef> = group.iter().map(|told| ObjectRef::pod(told.at.pod)).collect();
     let others: Vec<ObjectRef> = also.into_iter().filter(|object| !objects.contains(object)).collect();
     objects.extend(others);
     let claim = ObjectRef::of::<Claim>(&at.claim.metadata);
     let summary = say!("{} cannot use its Ceph volume {}: {}", name_some(&objects, 0), claim.name, why);
-    let nodes = group.iter().map(|told| Place::node(&told.at.pod.spec.node_name));
-    let Some((first, others)) = objects.split_first() else { return Ok(None) };
-    Ok(Some(
-        Finding::critical(first.clone(), summary, remedy)
-            .also(others.iter().cloned())
-            .at(nodes)
-            .at([Place::Volume(format!("{}/{}", claim.namespace, claim.name))])
+    Ok(about(Severity::Critical, &objects, summary, remedy).map(|finding| {
+        finding
+            .at(group.iter().map(|told| Place::node(&told.at.pod.spec.node_name)))
+            .at([claim_place(&claim.namespace, &claim.name)])
             .lacks(lacks)
             .waits_for(grows)
-            .since(group.iter().filter_map(|told| told.said.since()).min())
-            .evidence(group.iter().filter_map(|told| told.said.evidence(&told.at)).take(3))
-            .evidence(evidence),
-    ))
+            .since(group.iter().filter_map(|told| told.since).min())
+            .evidence(group.iter().filter_map(|told| told.said.clone()).take(3).chain(evidence))
+    }))
 }

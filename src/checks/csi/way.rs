@@ -2,16 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use super::controller_network;
 use super::errors::Cause;
+use super::{optional, patch_driver, plugins};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::node::kernel_too_old::version;
+use crate::checks::opr::OPERATOR_CONFIG;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::lang::listed;
 use crate::objects::address::is_masked;
 use crate::objects::ceph::{Address, OsdDump, Status};
 use crate::objects::kube::ConfigMap;
+use crate::products::ceph_csi::family;
 use crate::say;
 
 /// Since this kernel Cilium can show its clients the address that they asked for (getpeername).
@@ -23,10 +25,6 @@ const SOCKET_SETTINGS: &[(&str, &[&str])] = &[
     ("bpf-lb-sock", &["true"]),
     ("enable-host-reachable-services", &["true"]),
 ];
-
-fn hangs(cause: Cause) -> bool {
-    matches!(cause, Cause::Unreachable | Cause::Hangs)
-}
 
 /// Every OSD is up and no data waits, so what hangs does not hang in Ceph.
 pub(super) fn serves(status: &Status) -> bool {
@@ -41,9 +39,9 @@ pub(super) fn of_mounts(facts: &Facts<'_>, cause: Cause, node: &str, finding: Fi
     if cause != Cause::Unreachable || facts.is_without_rook() {
         return Ok(finding);
     }
-    let config = facts.object::<ConfigMap>("kube-system", "cilium-config").settled();
-    let ((nodes, status), config) = both(both(facts.nodes().settled(), facts.ceph_status().settled()), config)?;
-    let (Ok(nodes), Ok(status), Ok(Some(config))) = (nodes, status, config) else { return Ok(finding) };
+    let config = facts.object::<ConfigMap>("kube-system", "cilium-config");
+    let read = optional(both(both(facts.nodes(), facts.ceph_status()), config))?;
+    let Some(((nodes, status), Some(config))) = read else { return Ok(finding) };
     // Enterprise Linux brings back what newer kernels can.
     let is_old = |row: &&NodeRow| {
         let is_patched = row.kernel.contains(".el");
@@ -65,7 +63,6 @@ pub(super) fn of_mounts(facts: &Facts<'_>, cause: Cause, node: &str, finding: Fi
     let remedy = Remedy::proved(say!(
         "Install kernel 5.8 or later on the nodes. Until then let kube-proxy serve the hosts: switch off Cilium's socket load balancing (Helm: socketLB.enabled=false and kubeProxyReplacement=false) and run kube-proxy"
     ))
-    .command("kubectl get nodes -o wide")
     .later("when kube-proxy runs on all nodes", "helm -n kube-system upgrade cilium cilium/cilium --version <installed> --reuse-values --set socketLB.enabled=false,kubeProxyReplacement=false");
     let map = ObjectRef::of::<ConfigMap>(&config.metadata);
     let proofs = [
@@ -85,18 +82,17 @@ pub(super) fn of_claims(
     finding: Finding,
 ) -> Result<Finding, Gap> {
     // Without Rook nobody can ask Ceph from here.
-    if !hangs(cause) || facts.is_without_rook() {
+    if !matches!(cause, Cause::Unreachable | Cause::Hangs) || facts.is_without_rook() {
         return Ok(finding);
     }
-    if let Some(explained) = controller_network::explain(facts, driver, &finding)? {
+    if let Some(explained) = off_host_network(facts, driver, &finding)? {
         return Ok(explained);
     }
     if !facts.cluster()?.external {
         return Ok(finding);
     }
-    let ((claims, status), dump) =
-        both(both(facts.claims().settled(), facts.ceph_status().settled()), facts.osd_dump().settled())?;
-    let (Ok(claims), Ok(status), Ok(dump)) = (claims, status, dump) else { return Ok(finding) };
+    let read = optional(both(both(facts.claims(), facts.ceph_status()), facts.osd_dump()))?;
+    let Some(((claims, status), dump)) = read else { return Ok(finding) };
     let worked = claims.iter().any(|row| row.status == "Bound" && classes.contains(&row.storage_class.as_str()));
     let hosts = hosts(dump);
     if worked || !serves(status) || hosts.is_empty() {
@@ -111,10 +107,8 @@ pub(super) fn of_claims(
         "Open the ports 6800 to 7568 of the Ceph hosts {} for the nodes of this cluster, in every firewall between them: OSDs, MDS and mgr listen there, monitors on 3300 and 6789. If they are open, look for an MTU that differs on the way. Then restart the pods of the driver's controller",
         listed(&hosts)
     ));
-    let remedy = hosts
-        .iter()
-        .take(3)
-        .fold(remedy, |remedy, host| remedy.command(format!("nc -zv -w 3 {host} 6800  # on a node of this cluster")));
+    let tries = hosts.iter().take(3).map(|host| format!("nc -zv -w 3 {host} 6800  # on a node of this cluster"));
+    let remedy = tries.fold(remedy, Remedy::command);
     let proof =
         Evidence::ceph("osd dump", format!("all {} OSDs are up, on {}", status.osdmap.num_osds, hosts.join(", ")));
     Ok(Finding { summary, remedy, ..finding }.evidence([proof]))
@@ -125,4 +119,35 @@ fn hosts(dump: &OsdDump) -> Vec<String> {
     let addresses = dump.osds.iter().flat_map(|osd| osd.public_addrs.addrvec.first());
     let hosts: BTreeSet<&str> = addresses.map(Address::host).filter(|host| !is_masked(host)).collect();
     hosts.into_iter().map(str::to_owned).collect()
+}
+
+/// Explains claims by a controller that runs in the network of the pods, though the host network is asked for.
+fn off_host_network(facts: &Facts<'_>, driver: &str, finding: &Finding) -> Result<Option<Finding>, Gap> {
+    const SETTING: &str = "CSI_ENABLE_HOST_NETWORK";
+    let ns = &facts.cluster()?.operator_ns;
+    let Ok(Some(config)) = facts.object::<ConfigMap>(ns, OPERATOR_CONFIG).settled()? else { return Ok(None) };
+    let Some(family) = family(driver).filter(|_| config.data.get(SETTING).is_some_and(|it| it == "true")) else {
+        return Ok(None);
+    };
+    let plugins = plugins(facts)?;
+    let off = plugins.iter().find(|it| it.is_controller() && it.is_of_family(family) && !it.template.spec.host_network);
+    let Some(controller) = off.filter(|controller| controller.is_of_csi_operator()) else { return Ok(None) };
+    let name = &controller.metadata.name;
+    let summary = say!(
+        "claims of {} cannot be provisioned: its controller {} most likely cannot reach Ceph, as it runs in the pod network, though {} asks for the host network",
+        driver,
+        name,
+        SETTING
+    );
+    let remedy = Remedy::proved(say!(
+        "Put the controller on the host network: hostNetwork: true in spec.controllerPlugin of the Driver {}. Rook 1.19.0 does not pass {} on to the ceph-csi-operator; upgrade it to 1.19.1 or later. The claims are then served by themselves",
+        driver,
+        SETTING
+    ))
+    .command(patch_driver(ns, driver, r#""controllerPlugin":{"hostNetwork":true}"#));
+    let evidence = [
+        Evidence::field(&controller.object(), "spec.template.spec.hostNetwork", "false"),
+        Evidence::field(&ObjectRef::of::<ConfigMap>(&config.metadata), format!("data.{SETTING}"), "true"),
+    ];
+    Ok(Some(Finding { summary, remedy, ..finding.clone() }.evidence(evidence)))
 }

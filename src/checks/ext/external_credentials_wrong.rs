@@ -1,20 +1,17 @@
 use std::collections::BTreeMap;
 
-use jiff::SignedDuration;
-
-use super::{EXPORT, import_again, is_refusal};
+use super::{EXPORT, external, import_again, is_refusal};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::csi::errors::Cause;
-use crate::checks::csi::{Version, ceph_classes, class_objects, driver_object, rook_version};
+use crate::checks::csi::events::refused_claims;
+use crate::checks::csi::secret_reference_broken::parameter;
+use crate::checks::csi::{Version, rook_version};
 use crate::facts::{Facts, Gap, Settled, Unknown, Why, both};
 use crate::objects::kube::{Event, StorageClass};
 use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::shell::quoted;
-
-/// The provisioner tries again every few minutes; an older event says nothing of now.
-const CURRENT: SignedDuration = SignedDuration::from_mins(15);
 
 check! {
     /// # What it looks at
@@ -46,36 +43,19 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let cluster = facts.ceph_cluster()?;
-    if !cluster.spec.external.enable {
-        return Ok(Answered::NotApplicable("the cluster is not external"));
-    }
-    let ((events, claims), (classes, version)) =
-        both(both(facts.provision_events(), facts.claims()), both(ceph_classes(facts), rook_version(facts)))?;
-    let mut blind = Vec::new();
-    let mut findings = Vec::new();
-    match facts.ceph_status().settled()? {
-        Ok(_) => {}
-        Err(unknown) => {
-            let error = cluster.status.ceph.details.get("error").map(|error| error.message.as_str());
-            match error.filter(|error| is_refusal(error) && refuses(&unknown)) {
-                Some(error) => findings.push(operator_refused(cluster, error, Evidence::unknown(&unknown))),
-                None => blind.push(unknown),
-            }
+    let cluster = external(facts)?;
+    let (mut refused, version) = both(refused_claims(facts), rook_version(facts))?;
+    let (mut findings, mut blind) = (Vec::new(), Vec::new());
+    if let Err(unknown) = facts.ceph_status().settled()? {
+        let error = cluster.status.ceph.details.get("error").map(|error| error.message.as_str());
+        match error.filter(|error| is_refusal(error) && refuses(&unknown)) {
+            Some(error) => findings.push(operator_refused(cluster, error, Evidence::unknown(&unknown))),
+            None => blind.push(unknown),
         }
     }
-    let is_current = |event: &&Event| event.last_seen().is_some_and(|seen| facts.now().duration_since(seen) <= CURRENT);
-    let waits =
-        |event: &&Event| claims.iter().any(|row| row.name == event.involved_object.name && row.status == "Pending");
-    let refused = events.iter().filter(is_current).filter(waits);
-    let mut by_class: BTreeMap<&str, (&StorageClass, &Event)> = BTreeMap::new();
-    for event in refused.filter(|event| Cause::of(&event.message) == Cause::Denied) {
-        let name = event.message.split_once("StorageClass \"").and_then(|(_, rest)| rest.split_once('"'));
-        if let Some(class) = name.and_then(|(name, _)| classes.get(name)) {
-            by_class.insert(&class.metadata.name, (class, event));
-        }
-    }
-    findings.extend(by_class.values().map(|(class, event)| csi_refused(class, event, version)));
+    refused.retain(|(event, _)| Cause::of(&event.message) == Cause::Denied);
+    let by_class: BTreeMap<_, _> = refused.iter().map(|it| (&it.1.metadata.name, it)).collect();
+    findings.extend(by_class.values().map(|(event, class)| csi_refused(class, event, version)));
     Ok(Answered::judged(findings).blind(blind))
 }
 
@@ -89,8 +69,10 @@ fn renew(remedy: Remedy, ns: &str, secret: &str, field: &str) -> Remedy {
     let (ns, secret) = (quoted(ns), quoted(secret));
     let patch = format!(r#"kubectl -n {ns} patch secret {secret} -p '{{"stringData":{{"{field}":"<key>"}}}}'"#);
     remedy
-        .command(format!("kubectl -n {ns} get configmap external-cluster-user-command -o jsonpath='{{.data.args}}'"))
-        .later("on the provider, if capabilities are missing", &format!("{EXPORT} --upgrade"))
+        .later(
+            "on the provider, if capabilities are missing, with the flags in ConfigMap external-cluster-user-command",
+            &format!("{EXPORT} --upgrade"),
+        )
         .later("if ceph auth get-key prints another key there", &patch)
 }
 
@@ -109,8 +91,7 @@ fn operator_refused(cluster: &CephCluster, error: &str, refusal: Evidence) -> Fi
 }
 
 fn csi_refused(class: &StorageClass, event: &Event, version: Option<Version>) -> Finding {
-    let parameter = |key: &str| class.parameters.get(&format!("csi.storage.k8s.io/{key}")).map_or("", String::as_str);
-    let (ns, secret) = (parameter("provisioner-secret-namespace"), parameter("provisioner-secret-name"));
+    let [ns, secret] = ["namespace", "name"].map(|key| parameter(class, &format!("provisioner-secret-{key}")));
     let is_rbd = class.provisioner.ends_with("rbd.csi.ceph.com");
     let has_bug = is_rbd && matches!(version, Some((1, 18, 0 | 1)));
     let summary = say!(
@@ -121,19 +102,16 @@ fn csi_refused(class: &StorageClass, event: &Event, version: Option<Version>) ->
     );
     let remedy = if has_bug {
         let remedy = Remedy::proved(say!(
-            "upgrade Rook to 1.18.2 or later and import again: the import script of 1.18.0 and 1.18.1 writes the key of the CephFS user into the Secrets of RBD when it runs a second time"
+            "upgrade Rook to 1.18.3 or later and import again: the import script of 1.18.0 and 1.18.1 writes the key of the CephFS user into the Secrets of RBD when it runs a second time"
         ));
-        import_again(remedy, &quoted(ns))
+        import_again(remedy, &quoted(ns), Some(class))
     } else {
         let remedy = Remedy::guided(say!(
             "after an upgrade of Rook run create-external-cluster-resources.py at the provider again with --upgrade, which adds capabilities; after a key rotation or with a new cluster write the user's present key into the Secret (adminKey in those of old CephFS drivers)"
         ));
         renew(remedy, ns, secret, "userKey")
     };
-    let remedy =
-        remedy.command(format!("kubectl -n {ns} get secret {secret} -o jsonpath='{{.data.userID}}' | base64 -d"));
-    let objects = class_objects([class]);
-    let object = objects.first().cloned().unwrap_or_else(|| driver_object(&class.provisioner));
+    let object = ObjectRef::of::<StorageClass>(&class.metadata);
     Finding::warning(object.clone(), summary, remedy).since(event.first_seen()).evidence([
         Evidence::event(event),
         Evidence::field(&object, "parameters", format!("provisioner-secret-name {secret}")),

@@ -1,7 +1,9 @@
 use std::collections::BTreeSet;
 
+use super::external;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::ceph::patch_cluster;
 use crate::checks::opr::restart;
 use crate::facts::{Facts, Gap, both, kinds, masked};
 use crate::objects::address::is_masked;
@@ -40,10 +42,7 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let cluster = facts.ceph_cluster()?;
-    if !cluster.spec.external.enable {
-        return Ok(Answered::NotApplicable("the cluster is not external"));
-    }
+    let cluster = external(facts)?;
     let ns = &cluster.metadata.namespace;
     let (map, quorum) = both(facts.object::<ConfigMap>(ns, ENDPOINTS), facts.quorum_status())?;
     let data = map.and_then(|map| map.data.get("data")).map_or("", String::as_str);
@@ -56,11 +55,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if listed.iter().any(|(_, address)| is_masked(address)) || monmap.iter().any(|address| is_masked(address)) {
         return Ok(Answered::passed().blind([masked(kinds::CONFIG_MAP, ns, ENDPOINTS)]));
     }
-    let stale: Vec<String> = listed
-        .iter()
-        .filter(|(_, address)| !monmap.contains(host(address)))
-        .map(|(name, address)| format!("{name}={address}"))
-        .collect();
+    let stale = listed.iter().filter(|(_, address)| !monmap.contains(host(address)));
+    let stale: Vec<String> = stale.map(|(name, address)| format!("{name}={address}")).collect();
     if stale.is_empty() {
         return Ok(Answered::passed());
     }
@@ -84,24 +80,19 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             .command(format!("kubectl -n {ns} patch configmap {ENDPOINTS} --type merge -p {}", present(&quorum.monmap, data)))
             .command(restart(operator_ns))
     } else if unwatched {
-        Remedy::guided(say!("enable the health check of the monitors in the CephCluster, so that the operator follows the monitors"))
-            .command(format!(
-                "kubectl -n {ns} patch cephcluster {} --type merge -p '{{\"spec\":{{\"healthCheck\":{{\"daemonHealth\":{{\"mon\":{{\"disabled\":false}}}}}}}}}}'",
-                cluster.metadata.name
-            ))
+        Remedy::guided(say!(
+            "enable the health check of the monitors in the CephCluster, so that the operator follows the monitors"
+        ))
+        .command(patch_cluster(facts.cluster()?, r#""healthCheck":{"daemonHealth":{"mon":{"disabled":false}}}"#))
     } else {
-        Remedy::guided(say!("restart the operator if its log does not say within minutes that it drops the monitors that left the quorum"))
-            .command(format!("kubectl -n {operator_ns} logs deployment/rook-ceph-operator | grep 'external'"))
-            .command(restart(operator_ns))
+        Remedy::guided(say!(
+            "restart the operator if it does not drop the monitors that left the quorum within minutes"
+        ))
+        .command(restart(operator_ns))
     };
     let known: Vec<&str> = monmap.into_iter().collect();
-    let setting = unwatched.then(|| {
-        Evidence::field(
-            &ObjectRef::of::<CephCluster>(&cluster.metadata),
-            "spec.healthCheck.daemonHealth.mon.disabled",
-            true,
-        )
-    });
+    let health = "spec.healthCheck.daemonHealth.mon.disabled";
+    let setting = unwatched.then(|| Evidence::field(&ObjectRef::of::<CephCluster>(&cluster.metadata), health, true));
     let finding = Finding::new(severity, object.clone(), summary, remedy)
         .evidence([
             Evidence::field(&object, "data.data", data),

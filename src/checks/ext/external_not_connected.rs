@@ -1,14 +1,16 @@
 use jiff::SignedDuration;
 
+use super::external;
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text, quote};
-use crate::facts::{Facts, Gap, both};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, quote};
+use crate::checks::mon::ENDPOINTS;
+use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::{ConfigMap, condition};
+use crate::objects::rook::CephCluster;
 use crate::say;
 
 /// The operator looks for the connection once a minute.
 const PATIENCE: SignedDuration = SignedDuration::from_mins(5);
-const ENDPOINTS: &str = "rook-ceph-mon-endpoints";
 
 check! {
     /// # What it looks at
@@ -37,10 +39,7 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let cluster = facts.ceph_cluster()?;
-    if !cluster.spec.external.enable {
-        return Ok(Answered::NotApplicable("the cluster is not external"));
-    }
+    let cluster = external(facts)?;
     let phase = cluster.status.phase.as_str();
     let connecting = condition(&cluster.status.conditions, "Connecting").and_then(|c| c.last_transition_time);
     let since = connecting.or(cluster.metadata.creation_timestamp);
@@ -51,7 +50,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let ns = &cluster.metadata.namespace;
     let (endpoints, operator) = both(facts.object::<ConfigMap>(ns, ENDPOINTS), facts.operator_pods())?;
-    let object = ObjectRef::of::<crate::objects::rook::CephCluster>(&cluster.metadata);
+    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let logs = facts.each(operator.iter().filter(|pod| pod.is_well()), |facts, pod| {
         facts.log(&pod.ns, &pod.name, "rook-ceph-operator")
     })?;
@@ -63,15 +62,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     ];
     let said = logs.seen.iter().filter_map(|(pod, log)| quote(&pod.ns, &pod.name, "rook-ceph-operator", log, &words));
     let missing = endpoints.is_none_or(|map| map.data.get("data").is_none_or(String::is_empty));
+    let phase = if phase.is_empty() { say!("not set") } else { say!("{}", phase) };
     let summary = if missing {
-        say!(
-            "the external cluster is not connected (phase {}): ConfigMap {} is missing in {}",
-            word(phase),
-            ENDPOINTS,
-            ns
-        )
+        say!("the external cluster is not connected (phase {}): ConfigMap {} is missing in {}", phase, ENDPOINTS, ns)
     } else {
-        say!("the external cluster is not connected: its phase has long been {}, not Connected", word(phase))
+        say!("the external cluster is not connected: its phase has long been {}, not Connected", phase)
     };
     let said: Vec<Evidence> = said.collect();
     // What the operator says of the provider is worth more than the usual reason.
@@ -82,19 +77,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         ENDPOINTS,
         ns
     ));
-    let remedy = super::import_again(remedy, ns);
+    let remedy = super::import_again(remedy, ns, None);
     let shown = missing.then(|| {
-        let map = ObjectRef::new(crate::facts::kinds::CONFIG_MAP, ns, ENDPOINTS);
+        let map = ObjectRef::new(kinds::CONFIG_MAP, ns, ENDPOINTS);
         Evidence::field(&map, "data.data", if endpoints.is_some() { "empty" } else { "the ConfigMap does not exist" })
     });
     let finding = Finding::critical(object.clone(), summary, remedy)
         .since(since)
-        .evidence([Evidence::field(&object, "status.phase", word(phase).english())])
+        .evidence([Evidence::field(&object, "status.phase", phase.english())])
         .evidence(shown)
         .evidence(said);
     Ok(Answered::judged(vec![finding]).blind(logs.blind))
-}
-
-fn word(phase: &str) -> Text {
-    if phase.is_empty() { say!("not set") } else { say!("{}", phase) }
 }

@@ -1,4 +1,4 @@
-use super::is_refusal;
+use super::{external, is_refusal};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::mon::ENDPOINTS;
@@ -35,20 +35,14 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let cluster = facts.ceph_cluster()?;
-    if !cluster.spec.external.enable {
-        return Ok(Answered::NotApplicable("the cluster is not external"));
-    }
-    let unknown = match facts.ceph_status().settled()? {
-        Ok(_) => return Ok(Answered::passed()),
-        Err(unknown) => unknown,
-    };
+    let cluster = external(facts)?;
+    let Err(unknown) = facts.ceph_status().settled()? else { return Ok(Answered::passed()) };
     let error = cluster.status.ceph.details.get("error").filter(|error| !is_refusal(&error.message));
     if error.is_none() && !says_unreachable(&unknown) {
         return Err(Gap::Unknown(unknown));
     }
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
-    let ns = &cluster.metadata.namespace;
+
     let summary = match cluster.status.phase.as_str() {
         "Connected" => say!(
             "the Ceph of the external cluster does not answer, though its phase is Connected: no volume operation can succeed"
@@ -58,7 +52,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let remedy = Remedy::guided(say!(
         "check the provider first (`ceph -s` on a monitor's host); if it is healthy, allow traffic from operator and CSI pods to the monitors (3300, 6789) and OSDs (6800-7568)"
     ))
-    .command(format!("kubectl -n {ns} get configmap rook-ceph-mon-endpoints -o jsonpath='{{.data.data}}'"))
     .later("if firewalld closes them", "firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload  # on each host of the provider")
     .later("with the firewall of Proxmox VE", "pvesh create /cluster/firewall/rules --type in --action ACCEPT --macro Ceph --source <network of the nodes> --enable 1");
     let finding = Finding::critical(object.clone(), summary, remedy)
@@ -67,14 +60,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(vec![at_unusual_ports(facts, finding)?]))
 }
 
-/// Rook makes its `mon_host` of an imported address with another port than 3300 from that and port 3300 of the same host.
+/// Quotes where the monitors are looked for. Rook makes its `mon_host` of an imported address with another port than
+/// 3300 from that and port 3300 of the same host.
 fn at_unusual_ports(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap> {
     let ns = &facts.cluster()?.ns;
     let Ok(Some(map)) = facts.object::<ConfigMap>(ns, ENDPOINTS).settled()? else { return Ok(finding) };
     let data = map.data.get("data").map_or("", String::as_str);
+    let finding = finding.evidence([Evidence::field(&ObjectRef::of::<ConfigMap>(&map.metadata), "data.data", data)]);
     let port = |mon: &str| mon.rsplit_once(':').and_then(|(_, port)| port.trim().parse::<u16>().ok());
-    let unusual: Vec<u16> = data.split(',').filter_map(port).filter(|port| ![3300, 6789].contains(port)).collect();
-    let Some(port) = unusual.first() else { return Ok(finding) };
+    let unusual = data.split(',').filter_map(port).find(|port| ![3300, 6789].contains(port));
+    let Some(port) = unusual else { return Ok(finding) };
     let summary = say!(
         "{}. Its monitors listen on port {} instead of the default ports, and Rook looks for them on port 3300, too",
         finding.summary,
@@ -83,9 +78,7 @@ fn at_unusual_ports(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap>
     let remedy = Remedy::proved(say!(
         "let the monitors of the provider listen on the default ports 3300 and 6789, or forward 3300 to their msgr2 port on each of their hosts. Then run create-external-cluster-resources.py there again, and import what it prints"
     ));
-    let remedy = super::import_again(remedy, ns);
-    let seen = Evidence::field(&ObjectRef::of::<ConfigMap>(&map.metadata), "data.data", data);
-    Ok(Finding { summary, remedy, ..finding }.evidence([seen]))
+    Ok(Finding { summary, remedy: super::import_again(remedy, ns, None), ..finding })
 }
 
 /// The command ran, and Ceph did not answer it.

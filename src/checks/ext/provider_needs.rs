@@ -2,6 +2,8 @@ use std::collections::BTreeSet;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::ceph::{raised, toned};
+use crate::checks::csi::or_advice;
 use crate::checks::mon::{list, majority};
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::ceph::{Addresses, Health, HealthCheck, Osd, OsdDump, QuorumStatus, TimeSync};
@@ -44,7 +46,7 @@ const LATENCY: f64 = 0.005;
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     if !cluster.external {
-        return Ok(Answered::NotApplicable("the cluster is not external"));
+        return Err(super::not_external());
     }
     let maps = both(facts.quorum_status(), facts.osd_dump());
     let ((quorum, dump), (health, sync)) = both(maps, both(facts.ceph_health(), facts.time_sync()))?;
@@ -59,33 +61,22 @@ const OBSERVED: &str = "observed";
 const HINTED: &str = "hinted";
 const THERE: &str = "not observable from here";
 
-struct Need {
-    what: &'static str,
-    known: &'static str,
-    text: String,
-}
-
 fn needs(cluster: &Cluster, health: &Health, quorum: &QuorumStatus, sync: &TimeSync, dump: &OsdDump) -> Finding {
-    let need = |what, known, text: String| Need { what, known, text };
+    let there = |text: &str| (THERE, text.to_owned());
     let all = [
-        need("quorum of the monitors", OBSERVED, monitors(quorum).english()),
-        need(
+        ("quorum of the monitors", (OBSERVED, monitors(quorum).english())),
+        (
             "quorum of corosync",
-            THERE,
-            "run `pvecm status` on a host; never `pvecm expected 1` while the other side may live".into(),
+            there("run `pvecm status` on a host; never `pvecm expected 1` while the other side may live"),
         ),
-        need("clocks", OBSERVED, clocks(sync)),
-        need("latency", OBSERVED, latency(sync)),
-        need("separate networks", OBSERVED, networks(&dump.osds)),
-        need(
-            "network of corosync",
-            THERE,
-            "run `corosync-cfgtool -s` on a host: it should not share a link with storage".into(),
-        ),
-        cold_start(health),
-        removal(health),
+        ("clocks", (OBSERVED, clocks(sync))),
+        ("latency", (OBSERVED, latency(sync))),
+        ("separate networks", (OBSERVED, networks(&dump.osds))),
+        ("network of corosync", there("run `corosync-cfgtool -s` on a host: it should not share a link with storage")),
+        ("cold start", cold_start(health)),
+        ("removal of nodes", removal(health)),
     ];
-    let count = |known: &str| all.iter().filter(|need| need.known == known).count();
+    let count = |how: &str| all.iter().filter(|(_, (known, _))| *known == how).count();
     let summary = say!(
         "the provider's own needs: {} observed, {} hinted, {} to be seen on its hosts only",
         count(OBSERVED),
@@ -95,9 +86,8 @@ fn needs(cluster: &Cluster, health: &Health, quorum: &QuorumStatus, sync: &TimeS
     let remedy = Remedy::advice(say!("run these on a host of the provider if it is Proxmox VE; a removed node must never boot again as it was, and a node that is only cut off keeps its keys and its way to the storage"))
         .command("pvecm status")
         .command("corosync-cfgtool -s")
-        .command("chronyc tracking")
-        .command("ceph -s");
-    let evidence = all.into_iter().map(|Need { what, known, text }| Evidence {
+        .command("chronyc tracking");
+    let evidence = all.into_iter().map(|(what, (known, text))| Evidence {
         from: format!("need of the provider: {what}"),
         field: known.to_owned(),
         at: None,
@@ -145,72 +135,51 @@ fn address(addresses: &Addresses) -> Option<&str> {
 fn networks(osds: &[Osd]) -> String {
     let both = osds.iter().filter_map(|osd| Some((osd.osd, address(&osd.public_addrs)?, address(&osd.cluster_addrs)?)));
     let both: Vec<_> = both.collect();
-    match both.iter().find(|(_, public, cluster)| public == cluster) {
-        Some((osd, address, _)) => {
-            format!("osd.{osd} uses {address} for clients and for replication: the cluster network is not apart")
+    match (both.iter().find(|(_, public, cluster)| public == cluster), both.first()) {
+        (Some((osd, one, _)), _) => {
+            format!("osd.{osd} uses {one} for clients and for replication: the cluster network is not apart")
         }
-        None => match both.first() {
-            Some((osd, public, cluster)) => {
-                format!("clients and replication are apart (osd.{osd}: {public} and {cluster})")
-            }
-            None => "there are no OSDs".to_owned(),
-        },
+        (_, Some((osd, public, cluster))) => {
+            format!("clients and replication are apart (osd.{osd}: {public} and {cluster})")
+        }
+        _ => "there are no OSDs".to_owned(),
     }
 }
 
-fn cold_start(health: &Health) -> Need {
-    let what = "cold start";
+fn cold_start(health: &Health) -> (&'static str, String) {
+    const ORDER: &str =
+        "start network and time first, then corosync's quorum, monitors, mgr, OSDs, MDS, and clients last";
     match health.checks.get("OSDMAP_FLAGS") {
-        Some(flags) => Need {
-            what,
-            known: HINTED,
-            text: format!("{}: flags of a planned stop are to be unset in the end", flags.summary.message),
-        },
-        None => Need {
-            what,
-            known: THERE,
-            text: "start network and time first, then corosync's quorum, monitors, mgr, OSDs, MDS, and clients last"
-                .into(),
-        },
+        Some(it) => (HINTED, format!("{}: flags of a planned stop are to be unset in the end", it.summary.message)),
+        None => (THERE, ORDER.into()),
     }
 }
 
-fn removal(health: &Health) -> Need {
-    let what = "removal of nodes";
-    let gone = ["MON_DOWN", "OSD_HOST_DOWN"].iter().find_map(|code| Some((*code, health.checks.get(*code)?)));
-    match gone {
-        Some((code, it)) => Need {
-            what,
-            known: HINTED,
-            text: format!(
-                "{code}: {}; if that host was removed, its OSDs and monitor were not taken out before",
-                it.summary.message
-            ),
-        },
-        None => Need {
-            what,
-            known: THERE,
-            text: "nothing that Ceph still counts is missing; compare `pvecm nodes` with `ceph osd tree`".into(),
-        },
+fn removal(health: &Health) -> (&'static str, String) {
+    const LEFT: &str = "if that host was removed, its OSDs and monitor were not taken out before";
+    match raised(health, &["MON_DOWN", "OSD_HOST_DOWN"]).first() {
+        Some((code, it)) => (HINTED, format!("{code}: {}; {LEFT}", it.summary.message)),
+        None => (THERE, "nothing that Ceph still counts is missing; compare `pvecm nodes` with `ceph osd tree`".into()),
     }
 }
 
 fn out_of_quorum(cluster: &Cluster, quorum: &QuorumStatus, down: &HealthCheck) -> Finding {
     let outside = outside(quorum);
-    let severity = if down.muted { Severity::Info } else { Severity::Warning };
+
     let who = match outside.as_slice() {
         [] => say!("a monitor"),
         outside => say!("{}", list(outside.iter().copied())),
     };
     let summary = say!("{} of the provider is out of quorum: {}", who, monitors(quorum));
-    let remedy = Remedy::proved(say!("bring the host of that monitor back; if it was removed for good, take the monitor out at the provider while the others have quorum"))
-        .command("ceph quorum_status");
+    let remedy = Remedy::proved(say!(
+        "bring the host of that monitor back; if it was removed for good, take the monitor out at the provider while the others have quorum"
+    ));
     let remedy = outside.iter().map(|id| crate::shell::quoted(id)).fold(remedy, |remedy, id| {
         remedy
             .later("on its host, if that runs (Proxmox VE, packages)", &format!("systemctl restart ceph-mon@{id}"))
             .later("if its host is gone for good", &format!("ceph mon remove {id}"))
     });
-    Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
+    Finding::new(toned(down, Severity::Warning), ObjectRef::cluster(cluster), summary, or_advice(remedy))
         .detail("quorum")
         .at(outside.iter().map(|id| Place::daemon("mon", id)))
         .evidence([Evidence::ceph("health detail", format!("MON_DOWN: {}", down.summary.message))])

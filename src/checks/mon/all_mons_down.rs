@@ -1,7 +1,7 @@
-use super::{EXTERNAL, Mon, assigned_nodes, daemon, existed, list, mons};
+use super::{Mon, assigned_nodes, daemon, existed, list, mons, own};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::facts::tables::NodeRow;
+use crate::checks::csi::{is_lost, or_advice};
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::rook::CephCluster;
 use crate::say;
@@ -31,9 +31,7 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable(EXTERNAL));
-    }
+    own(facts)?;
     let (mons, nodes) = both(mons(facts), facts.nodes().settled())?;
     let cluster = facts.ceph_cluster()?;
     if cluster.metadata.deletion_timestamp.is_some() {
@@ -44,17 +42,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::passed());
     }
     let alive = match nodes {
-        Ok(nodes) => running().any(|mon| !mon.node.is_some_and(|node| is_gone(nodes, node))),
+        Ok(nodes) => running().any(|mon| !mon.node.is_some_and(|node| is_lost(nodes, node))),
         // Pods that do not run prove it without the nodes.
         Err(_) if running().next().is_none() => false,
         Err(unknown) => return Ok(Answered::passed().blind([unknown])),
     };
     Ok(Answered::judged(if alive { Vec::new() } else { vec![finding(facts, cluster, &mons)?] }))
-}
-
-/// The row of a pod on a node that is lost still says Running.
-fn is_gone(nodes: &[NodeRow], name: &str) -> bool {
-    nodes.iter().any(|node| node.name == name && !node.is_ready())
 }
 
 fn finding(facts: &Facts<'_>, cluster: &CephCluster, mons: &[Mon<'_>]) -> Result<Finding, Gap> {
@@ -65,17 +58,14 @@ fn finding(facts: &Facts<'_>, cluster: &CephCluster, mons: &[Mon<'_>]) -> Result
     let names = if mons.is_empty() { say!("no monitor has a pod") } else { say!("{}", list(ids.clone())) };
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let summary = say!("no monitor runs ({})", names);
-    let remedy = Remedy::guided(say!("recover in this order: nodes and clocks, pod network, monitor pods (if scaled to 0 by hand, scale them to 1, the operator last). Then wait for the quorum; mgr, OSDs, PGs, MDS and consumers follow by themselves. Nothing is lost yet: do not restore the quorum by hand and delete no monitor, Deployment or data"))
-        .command("kubectl get nodes -o wide")
-        .command(format!("kubectl -n {ns} get deploy,pods -l app=rook-ceph-mon -o wide"));
+    let remedy = Remedy::guided(say!(
+        "recover in this order: nodes and clocks, pod network, monitor pods (if scaled to 0 by hand, scale them to 1, the operator last). Then wait for the quorum; mgr, OSDs, PGs, MDS and consumers follow by themselves. Nothing is lost yet: do not restore the quorum by hand and delete no monitor, Deployment or data"
+    ));
     let start = format!("kubectl -n {ns} scale deployment -l app=rook-ceph-mon --replicas=1");
     let remedy = if mons.is_empty() { remedy.later("if they were scaled to 0 by hand", &start) } else { remedy };
-    let looked = Evidence::field(
-        &object,
-        "status.ceph",
-        format!("{} as of {}", cluster.status.ceph.health, cluster.status.ceph.last_checked),
-    );
-    Ok(Finding::critical(object, summary, remedy)
+    let ceph = &cluster.status.ceph;
+    let looked = Evidence::field(&object, "status.ceph", format!("{} as of {}", ceph.health, ceph.last_checked));
+    Ok(Finding::critical(object, summary, or_advice(remedy))
         .at(ids.map(daemon).chain(nodes.map(Place::node)))
         .evidence(mons.iter().map(|mon| Evidence::pod_row(mon.pod, ns)))
         .evidence([looked]))

@@ -6,6 +6,7 @@ use super::{Mon, deployment, mons};
 use crate::check::Evidence;
 use crate::checks::opr::older;
 use crate::facts::{Each, Facts, Gap};
+use crate::knowledge::{Failure, Step};
 use crate::objects::kube::{ContainerStatus, Pod, Terminated};
 
 const STARTING: SignedDuration = SignedDuration::from_mins(2);
@@ -28,7 +29,8 @@ pub(super) fn failed<'s>(facts: &Facts<'s>) -> Result<Each<&'s str, Failed<'s>>,
 /// The monitors that failed with one of these texts as their last words.
 pub(super) fn failed_with<'s>(facts: &Facts<'s>, texts: &[&str]) -> Result<Each<Failed<'s>, Evidence>, Gap> {
     let Each { seen, mut blind } = failed(facts)?;
-    let opened = facts.each(seen, |facts, (_, failed)| failed.last_words(facts, texts))?;
+    let opened = facts
+        .each(seen, |facts, (_, failed)| failed.last_words(facts, |line| texts.iter().any(|it| line.contains(it))))?;
     blind.extend(opened.blind);
     let seen = opened.seen.into_iter().filter_map(|((_, failed), words)| Some((failed, words?))).collect();
     Ok(Each { seen, blind })
@@ -46,17 +48,26 @@ impl Failed<'_> {
         Some(Evidence::field(&object, "state.terminated.message", &end.message).at(end.finished_at))
     }
 
-    /// Quotes the first of these texts that its status or the log of the run that failed holds.
-    pub fn last_words(&self, facts: &Facts<'_>, texts: &[&str]) -> Result<Option<Evidence>, Gap> {
+    /// Quotes the words that are meant, of its status or of the log of the run that failed.
+    fn last_words(&self, facts: &Facts<'_>, is_meant: impl Fn(&str) -> bool) -> Result<Option<Evidence>, Gap> {
         let Some((status, end)) = self.end() else { return Ok(None) };
-        if texts.iter().any(|text| end.message.contains(text)) {
+        if is_meant(&end.message) {
             return Ok(self.message());
         }
         let (ns, pod) = (&self.pod.metadata.namespace, &self.pod.metadata.name);
         let over = status.state.terminated.is_some();
         let log = if over { facts.log(ns, pod, &status.name) } else { facts.previous_log(ns, pod, &status.name) }?;
-        let line = texts.iter().find_map(|text| log.last(text));
+        let line = log.lines.iter().rfind(|line| is_meant(&line.text));
         Ok(line.map(|line| Evidence::log(ns, pod, &status.name, line)))
+    }
+
+    /// The first reason of this name in knowledge that its last words tell.
+    pub fn reason(&self, facts: &Facts<'_>, name: &str) -> Result<Option<(&'static Failure, Evidence)>, Gap> {
+        let mut reasons = Step::MonStart.failures().filter(|it| it.name == name);
+        let told = |reason: &'static Failure| {
+            Ok(self.last_words(facts, |line| reason.is_in(line))?.map(|words| (reason, words)))
+        };
+        reasons.find_map(|reason| told(reason).transpose()).transpose()
     }
 }
 

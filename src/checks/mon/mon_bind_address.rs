@@ -1,11 +1,13 @@
-use std::collections::BTreeMap;
-
 use super::ends::{Failed, failed};
-use super::{EXTERNAL, daemon, deployment, flag, list, mons, severity_of_one};
+use super::{Mon, deployment, flag, list, mons, own, places, severity_of_one};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, Place, Remedy, Text};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::ceph::patch_cluster;
-use crate::facts::{Cluster, Facts, Gap, LogLine, Settled};
+use crate::checks::csi::{about, grouped, or_advice};
+use crate::checks::known::cure_of;
+use crate::checks::opr::upgrade;
+use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both};
+use crate::knowledge::Words;
 use crate::objects::address::is_masked;
 use crate::objects::kube::Pod;
 use crate::objects::rook::{CephCluster, Network};
@@ -36,63 +38,56 @@ check! {
     breaks: MonAddress,
 }
 
-/// A monitor that failed, and what its log says of it.
-type Unbound<'s> = (Failed<'s>, Option<Evidence>);
-
-const UNABLE: &[&str] = &["unable to bind to", "unable to bind monitor to"];
+/// A monitor that is not where the others look for it.
+struct Unbound<'s> {
+    failed: Failed<'s>,
+    reason: Text,
+    remedy: Remedy,
+    words: Option<Evidence>,
+    /// Whether it listens, at a port that nobody asks at.
+    is_missed: bool,
+}
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable(EXTERNAL));
-    }
-    let cluster = facts.ceph_cluster()?;
+    let (here, cluster) = (own(facts)?, facts.ceph_cluster()?);
     let failed = failed(facts)?;
     let mut blind = failed.blind;
-    let opened = facts.each(failed.seen, |facts, (_, failed)| failed.last_words(facts, UNABLE).settled())?;
-    let mut reasons: BTreeMap<String, (Text, Vec<Unbound<'_>>)> = BTreeMap::new();
-    let mut add = |reason: Text, failed, words| {
-        reasons.entry(reason.english()).or_insert_with(|| (reason, Vec::new())).1.push((failed, words));
-    };
-    for ((_, failed), words) in opened.seen {
-        let misfit = misfit(failed.pod, &cluster.spec.network);
-        match (misfit, words) {
-            (Some(reason), words) => add(reason, failed, words.unwrap_or_default()),
-            (None, Ok(Some(words))) => add(plain(&words.excerpt), failed, Some(words)),
-            (None, Ok(None)) => {}
-            (None, Err(unknown)) => blind.push(unknown),
+    let opened = facts.each(failed.seen, |facts, (_, failed)| failed.reason(facts, "bind").settled())?;
+    let mut found = Vec::new();
+    let mut add =
+        |failed, (reason, remedy), words, is_missed| found.push(Unbound { failed, reason, remedy, words, is_missed });
+    let of_family = |pod| Some((misfit(pod, &cluster.spec.network)?, way_out(here, &cluster.spec.network, pod)));
+    for ((_, failed), told) in opened.seen {
+        match (of_family(failed.pod), told) {
+            (Some(why), told) => add(failed, why, told.unwrap_or_default().map(|(_, words)| words), false),
+            (None, Ok(Some((failure, words)))) => {
+                let remedy = cure_of(failure, &Words::from([("node".into(), failed.mon.pod.node.clone())]));
+                add(failed, (failure.why(), Remedy { is_proved: true, ..remedy }), Some(words), false);
+            }
+            (None, told) => blind.extend(told.err()),
         }
     }
-    // One that runs may listen where nobody looks for it. That Ceph does not answer only makes it worth a look.
-    if facts.fresh().ceph_status().settled()?.is_err() {
-        let running = mons(facts)?.into_iter().filter(|mon| mon.pod.is_well());
-        let running = facts.each(running, |facts, mon| {
-            let log = facts.log(&mon.pod.ns, &mon.pod.name, "mon").settled()?.ok();
-            Ok((facts.pod(&mon.pod.ns, &mon.pod.name)?, log))
-        })?;
-        for (mon, (pod, log)) in running.seen {
-            let Some((line, (public, bound))) = log.and_then(|log| log.lines.iter().rev().find_map(other_port)) else {
-                continue;
-            };
+    // One that runs may listen where nobody looks for it. That Ceph does not answer only makes it worth a look. Where
+    // the families differ Ceph never gave the operator an answer.
+    let (is_silent, never_answered) =
+        (facts.fresh().ceph_status().settled()?.is_err(), cluster.status.ceph.health.is_empty());
+    let running = mons(facts)?.into_iter().filter(|mon| (is_silent || never_answered) && mon.pod.is_well());
+    let running = facts.each(running, |facts, Mon { pod, .. }| {
+        let log = is_silent.then(|| facts.log(&pod.ns, &pod.name, "mon").settled()).transpose();
+        both(facts.pod(&pod.ns, &pod.name), log)
+    })?;
+    for (mon, (pod, log)) in running.seen {
+        if let Some((line, (public, bound))) = log.and_then(|log| log.ok()?.lines.iter().rev().find_map(other_port)) {
             let reason = say!("port {} is open there, but all others use port {}", bound, public);
             let words = Evidence::log(&mon.pod.ns, &mon.pod.name, "mon", line);
-            add(reason, Failed { mon, pod }, Some(words));
+            add(Failed { mon, pod }, (reason, update(here)), Some(words), true);
+        } else if let Some(why) = of_family(pod).filter(|_| never_answered) {
+            add(Failed { mon, pod }, why, None, false);
         }
-        blind.extend(running.blind);
     }
-    // Where the families differ Ceph never gave the operator an answer.
-    if cluster.status.ceph.health.is_empty() {
-        let running = mons(facts)?.into_iter().filter(|mon| mon.pod.is_well());
-        let running = facts.each(running, |facts, mon| facts.pod(&mon.pod.ns, &mon.pod.name))?;
-        for (mon, pod) in running.seen {
-            if let Some(reason) = misfit(pod, &cluster.spec.network) {
-                add(reason, Failed { mon, pod }, None);
-            }
-        }
-        blind.extend(running.blind);
-    }
-    let here = facts.cluster()?;
-    let findings = reasons.into_values().filter_map(|(reason, mons)| finding(here, cluster, &reason, &mons));
-    Ok(Answered::judged(findings.collect()).blind(blind).blind(opened.blind))
+    let reasons = grouped(found.into_iter().map(|it| (it.reason.english(), it)));
+    let findings = reasons.values().filter_map(|mons| finding(cluster, mons));
+    Ok(Answered::judged(findings.collect()).blind(blind).blind(running.blind).blind(opened.blind))
 }
 
 /// What is wrong with the address that a monitor is told, against the first one that its pod has.
@@ -130,72 +125,46 @@ fn other_port(line: &LogLine) -> Option<(&LogLine, (&str, &str))> {
     (ports.0 != ports.1).then_some((line, ports))
 }
 
-/// Why the kernel refused, in words.
-fn plain(line: &str) -> Text {
-    if line.contains("Address already in use") {
-        say!("another process holds its port on the node")
-    } else if line.contains("Cannot assign requested address") {
-        say!("its address is on no interface of the pod")
-    } else {
-        say!("it cannot bind its address")
-    }
+fn update(cluster: &Cluster) -> Remedy {
+    Remedy::proved(say!(
+        "update the operator to 1.0.1 or later, or go back to 0.9.3: after an upgrade from 0.9, Rook 1.0.0 forgets on the host network to let the monitors listen at the port that the others know (--public-bind-addr). Delete no monitor"
+    ))
+    .later("unless Helm or a mirror gives the image", &upgrade(&cluster.operator_ns, "v1.0.6"))
 }
 
-/// Whether it listens, at a port that nobody asks at.
-fn is_missed(words: Option<&Evidence>) -> bool {
-    words.is_some_and(|words| words.excerpt.contains("at bind addr"))
-}
-
-/// What makes the address of a monitor fit.
-fn way_out(cluster: &Cluster, network: &Network, first: &Failed<'_>, words: Option<&Evidence>) -> Remedy {
-    if is_missed(words) {
-        let update = "set image deployment/rook-ceph-operator rook-ceph-operator=rook/ceph:v1.0.6";
-        return Remedy::proved(say!(
-            "update the operator to 1.0.1 or later, or go back to 0.9.3: after an upgrade from 0.9, Rook 1.0.0 forgets on the host network to let the monitors listen at the port that the others know (--public-bind-addr). Delete no monitor"
-        ))
-        .later("unless Helm or a mirror gives the image", &format!("kubectl -n {} {update}", cluster.operator_ns));
-    }
-    let (ip, node) = (&first.pod.status.pod_ip, &first.mon.pod.node);
-    let family = if ip.contains(':') { "IPv6" } else { "IPv4" };
+/// What makes the family of a monitor's address fit.
+fn way_out(cluster: &Cluster, network: &Network, pod: &Pod) -> Remedy {
+    let is_six = pod.status.pod_ip.contains(':');
+    let family = if is_six { "IPv6" } else { "IPv4" };
     let remedy = Remedy::proved(say!(
-        "set spec.network.ipFamily of the CephCluster to {}, the family of the pods' first address, or dualStack to true if they have both. Rook up to early 1.14 writes no brackets if `requireMsgr2` asks for a port: upgrade it. If a port is taken, stop the process that holds 3300 or 6789 on {}. Delete no monitor",
-        family,
-        node
+        "set spec.network.ipFamily of the CephCluster to {}, the family of the pods' first address, or dualStack to true if they have both. Rook up to early 1.14 writes no brackets if `requireMsgr2` asks for a port: upgrade it. Delete no monitor",
+        family
     ));
-    if words.is_some_and(|words| words.excerpt.contains("Address already in use")) {
-        return remedy
-            .command(format!("ss -ltnp 'sport = :3300 or sport = :6789'  # on {node}"))
-            .later("if nobody needs that process", &format!("kill <pid>  # on {node}"));
+    let fits = network.dual_stack || (network.ip_family == "IPv6") == is_six;
+    if fits {
+        remedy
+    } else {
+        remedy.command(patch_cluster(cluster, &format!(r#""network":{{"ipFamily":"{family}"}}"#)))
     }
-    if ip.is_empty() || is_masked(ip) || network.dual_stack || (network.ip_family == "IPv6") == ip.contains(':') {
-        return remedy;
-    }
-    remedy.command(patch_cluster(cluster, &format!(r#""network":{{"ipFamily":"{family}"}}"#)))
 }
 
-fn finding(here: &Cluster, cluster: &CephCluster, reason: &Text, mons: &[Unbound<'_>]) -> Option<Finding> {
-    let ns = &cluster.metadata.namespace;
-    let (first, words) = mons.first()?;
-    let names = list(mons.iter().map(|(failed, _)| failed.mon.id));
-    let is_missed = is_missed(words.as_ref());
-    let summary = if is_missed {
-        say!("{} cannot be reached: {}", names, reason)
-    } else {
-        say!("{} cannot bind: {}", names, reason)
+fn finding(cluster: &CephCluster, mons: &[Unbound<'_>]) -> Option<Finding> {
+    let (ns, Unbound { reason, remedy, is_missed, .. }) = (&cluster.metadata.namespace, mons.first()?);
+    let names = list(mons.iter().map(|it| it.failed.mon.id));
+    let summary = match is_missed {
+        true => say!("{} cannot be reached: {}", names, reason),
+        false => say!("{} cannot bind: {}", names, reason),
     };
-    let remedy = way_out(here, &cluster.spec.network, first, words.as_ref())
-        .command(format!("kubectl -n {ns} logs {} -c mon --previous --tail=50", first.mon.pod.name));
-    let told = |failed: &Failed<'_>| {
+    let told = |Failed { mon, pod }: &Failed<'_>| {
         let flags = ["--public-addr", "--public-bind-addr"].into_iter();
-        let flags = flags.filter_map(|name| Some(format!(", {name}={}", flag(&failed.pod.spec, name)?)));
-        let text = format!("podIP {}{}", failed.pod.status.pod_ip, flags.collect::<String>());
-        Evidence::field(&deployment(ns, failed.mon.id), "pod status.podIP and arguments", text)
+        let flags = flags.filter_map(|name| Some(format!(", {name}={}", flag(&pod.spec, name)?)));
+        let text = format!("podIP {}{}", pod.status.pod_ip, flags.collect::<String>());
+        Evidence::field(&deployment(ns, mon.id), "pod status.podIP and arguments", text)
     };
-    let places = mons.iter().flat_map(|(failed, _)| [daemon(failed.mon.id), Place::node(&failed.mon.pod.node)]);
-    let others = mons.iter().skip(1).map(|(failed, _)| deployment(ns, failed.mon.id));
-    let finding = Finding::new(severity_of_one(cluster), deployment(ns, first.mon.id), summary, remedy);
-    let evidence = mons.iter().flat_map(|(failed, words)| [Some(told(failed)), words.clone()]).flatten();
-    Some(finding.also(others).at(places).evidence(evidence))
+    let objects: Vec<ObjectRef> = mons.iter().map(|it| deployment(ns, it.failed.mon.id)).collect();
+    let finding = about(severity_of_one(cluster), &objects, summary, or_advice(remedy.clone()))?
+        .at(mons.iter().flat_map(|it| places(it.failed.mon.id, Some(&it.failed.mon.pod.node))));
+    Some(finding.evidence(mons.iter().flat_map(|it| [Some(told(&it.failed)), it.words.clone()]).flatten()))
 }
 
 #[cfg(test)]

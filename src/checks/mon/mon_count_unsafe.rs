@@ -1,9 +1,8 @@
-use std::collections::BTreeMap;
-
-use super::{EXTERNAL, Mon, daemon, list, majority, mons};
+use super::{Mon, list, majority, mons, own, places, wanted_count};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::ceph::patch_cluster;
+use crate::checks::csi::grouped;
 use crate::checks::opr;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Cluster, Facts, Gap, both};
@@ -38,24 +37,17 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable(EXTERNAL));
-    }
+    let here = own(facts)?;
     let (mons, nodes) = both(mons(facts), facts.nodes())?;
     let cluster = facts.ceph_cluster()?;
-    let wanted = if cluster.spec.mon.count == 0 { 3 } else { cluster.spec.mon.count };
+    let wanted = wanted_count(cluster);
     let small = serving(nodes, &mons) < 3;
     let severity = if small { Severity::Info } else { Severity::Warning };
-    let mut per_node: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
-    for mon in &mons {
-        per_node.entry(mon.node.unwrap_or_default()).or_default().push(mon.id);
-    }
+    let per_node = grouped(mons.iter().filter_map(|mon| Some((mon.node?, mon.id))));
     // A cluster that is being made, or a failover under way, is not done counting.
     let settled = cluster.status.phase == "Ready" && !mons.is_empty();
-    let crowded = per_node.iter().filter(|(node, ids)| {
-        !node.is_empty() && mons.len() > 1 && mons.len() - ids.len() < majority(mons.len()) && ids.len() > 1
-    });
-    let here = facts.cluster()?;
+    let crowded = per_node.iter().filter(|(_, ids)| ids.len() > 1 && mons.len() - ids.len() < majority(mons.len()));
+
     let mut findings: Vec<Finding> = number(here, wanted, severity).into_iter().collect();
     findings.extend((settled && mons.len() < wanted).then(|| missing(here, nodes, mons.len(), wanted, severity)));
     let allow = cluster.spec.mon.allow_multiple_per_node;
@@ -97,7 +89,7 @@ fn missing(cluster: &Cluster, nodes: &[NodeRow], has: usize, wanted: usize, seve
     let remedy = cordoned.fold(remedy, |remedy, node| {
         remedy.later("when the work on this node is over", &format!("kubectl uncordon {}", node.name))
     });
-    let remedy = remedy.command(format!("kubectl -n {} get deploy,pods -l app=rook-ceph-mon -o wide", cluster.ns));
+
     finding(cluster, "missing", summary, severity, remedy, ("spec.mon.count", wanted))
 }
 
@@ -108,7 +100,7 @@ fn together(cluster: &Cluster, allow: bool, node: &str, ids: &[&str], total: usi
     let forbid = allow.then(|| patch_cluster(cluster, r#""mon":{"allowMultiplePerNode":false}"#));
     let remedy = spread(severity, forbid.into_iter().chain([opr::restart(&cluster.operator_ns)]));
     finding(cluster, node, summary, severity, remedy, ("spec.mon.allowMultiplePerNode", allow))
-        .at(ids.iter().map(|id| daemon(id)).chain([Place::node(node)]))
+        .at(ids.iter().flat_map(|id| places(id, Some(node))))
 }
 
 /// What is only mentioned may lack the nodes for its cure.

@@ -1,9 +1,9 @@
 use super::ends::failed_with;
-use super::{EXTERNAL, Mon, daemon, deployment, mons};
+use super::{Mon, deployment, mons, own, places};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::ceph::{ceph_command, toned, tuned};
-use crate::facts::{Cluster, Facts, Gap, Settled, both};
+use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::objects::ceph::HealthCheck;
 use crate::say;
 
@@ -43,28 +43,20 @@ const BIG: &str = "MON_DISK_BIG";
 const FULL: &[&str] = &["levels of available", "No space left on device"];
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let cluster = facts.cluster()?;
-    if cluster.external {
-        return Ok(Answered::NotApplicable(EXTERNAL));
-    }
+    let cluster = own(facts)?;
     let (ended, health) = both(failed_with(facts, FULL), facts.ceph_health().settled())?;
     let mons = mons(facts)?;
     let ends = ended.seen.into_iter().map(|(failed, words)| {
         let summary = say!("mon.{} does not run: its disk is full on node {}", failed.mon.id, failed.mon.pod.node);
-        about(cluster, failed.mon.id, Some(&failed.mon), Severity::Critical, summary)
+        runs_full(cluster, failed.mon.id, Some(&failed.mon), Severity::Critical, summary)
             .evidence([words, Evidence::pod_row(failed.mon.pod, &cluster.ns)])
     });
     let mut findings: Vec<Finding> = ends.collect();
     let mut blind = ended.blind;
-    match health {
-        Ok(health) => {
-            let raised =
-                CODES.iter().filter_map(|(code, severity)| Some((*code, *severity, health.checks.get(*code)?)));
-            for finding in raised.flat_map(|(code, severity, check)| reported(cluster, &mons, code, severity, check)) {
-                findings.push(by_threshold(facts, finding)?);
-            }
-        }
-        Err(unknown) => blind.push(unknown),
+    let health = known(health, &mut blind);
+    let raised = CODES.iter().filter_map(|(code, severity)| Some((*code, *severity, health?.checks.get(*code)?)));
+    for finding in raised.flat_map(|(code, severity, check)| reported(cluster, &mons, code, severity, check)) {
+        findings.push(by_threshold(facts, finding)?);
     }
     Ok(Answered::judged(findings).blind(blind))
 }
@@ -75,8 +67,7 @@ fn reported(cluster: &Cluster, mons: &[Mon<'_>], code: &str, severity: Severity,
     let named: Vec<(&str, &str)> = check.details().filter_map(|detail| Some((id(detail)?, detail))).collect();
     if named.is_empty() {
         let summary = say!("{}: {}", code, check.summary.message);
-        let remedy = Remedy::guided(say!("free space on the filesystems of the monitors"))
-            .command(ceph_command(cluster, "health detail"));
+        let remedy = Remedy::advice(say!("free space on the filesystems of the monitors"));
         return vec![Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).detail(code)];
     }
     let finding = |(id, detail): (&str, &str)| {
@@ -85,13 +76,12 @@ fn reported(cluster: &Cluster, mons: &[Mon<'_>], code: &str, severity: Severity,
         if code == BIG {
             let summary = say!("the store of a monitor is large: {}", detail);
             let remedy = Remedy::proved(say!("get the placement groups clean (until then every map is kept), then compact the stores one after the other"))
-                .command(ceph_command(cluster, "pg stat"))
-                .command(ceph_command(cluster, &format!("tell mon.{id} compact")));
+                .later("when all placement groups are clean", &ceph_command(cluster, &format!("tell mon.{id} compact")));
             let finding = Finding::new(severity, deployment(&cluster.ns, id), summary, remedy);
-            return finding.detail(code).at(places(id, mon)).evidence([quoted]);
+            return finding.detail(code).at(places(id, mon.and_then(|mon| mon.node))).evidence([quoted]);
         }
         let summary = say!("the disk under the store of a monitor runs full: {}", detail);
-        about(cluster, id, mon, severity, summary).detail(code).evidence([quoted])
+        runs_full(cluster, id, mon, severity, summary).detail(code).evidence([quoted])
     };
     named.into_iter().map(finding).collect()
 }
@@ -114,13 +104,7 @@ fn id(detail: &str) -> Option<&str> {
     detail.strip_prefix("mon.")?.split_whitespace().next()
 }
 
-fn about(
-    cluster: &Cluster,
-    id: &str,
-    mon: Option<&Mon<'_>>,
-    severity: Severity,
-    summary: crate::check::Text,
-) -> Finding {
+fn runs_full(cluster: &Cluster, id: &str, mon: Option<&Mon<'_>>, severity: Severity, summary: Text) -> Finding {
     let ns = &cluster.ns;
     let place = match mon.and_then(|mon| mon.node) {
         Some(node) => say!("dataDirHostPath on node {}", node),
@@ -145,12 +129,7 @@ fn about(
     } else {
         format!("df -h  # on {node}")
     });
-    Finding::new(severity, deployment(ns, id), summary, remedy).at(places(id, mon))
-}
-
-fn places(id: &str, mon: Option<&Mon<'_>>) -> impl Iterator<Item = Place> {
-    let node = mon.and_then(|mon| mon.node).map(Place::node);
-    [daemon(id)].into_iter().chain(node)
+    Finding::new(severity, deployment(ns, id), summary, remedy).at(places(id, mon.and_then(|mon| mon.node)))
 }
 
 #[cfg(test)]

@@ -1,14 +1,14 @@
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::net::IpAddr;
 
 use super::numbers::too_low;
 use super::{
-    ENDPOINTS, EXTERNAL, PREFIX, Quorum, by_id, daemon, deployment, existed, failing_over, list, mons, quorum,
+    ENDPOINTS, PREFIX, Quorum, by_id, daemon, deployment, existed, failing_over, list, mons, own, quorum, rewrite,
 };
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::opr::OPERATOR;
-use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both, kinds, masked};
+use crate::checks::csi::{grouped, or_advice};
+use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both, kinds, known, masked};
 use crate::objects::address::is_masked;
 use crate::objects::ceph::{Mon as MapMon, host};
 use crate::objects::kube::{ConfigMap, Service};
@@ -49,9 +49,7 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable(EXTERNAL));
-    }
+    own(facts)?;
     let cluster = facts.ceph_cluster()?;
     let ns = &cluster.metadata.namespace;
     let (deployments, map) = both(facts.mon_deployments(), facts.object::<ConfigMap>(ns, ENDPOINTS))?;
@@ -85,14 +83,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
         Err(unknown) => blind.extend(unknown),
     }
-    match services {
-        Ok(_) if cluster.spec.network.multi_cluster_service.enabled => {}
-        Ok(services) => {
-            let on_pod_network = |id: &str| deployments.get(id).is_some_and(|it| !it.spec.template.spec.host_network);
-            let listed = listed.iter().filter(|(id, _)| on_pod_network(id));
-            findings.extend(listed.filter_map(|(id, address)| without_service(ns, id, address, services)));
-        }
-        Err(unknown) => blind.push(unknown),
+    if let Some(services) = known(services, &mut blind).filter(|_| !cluster.spec.network.multi_cluster_service.enabled)
+    {
+        let on_pod_network = |id: &str| deployments.get(id).is_some_and(|it| !it.spec.template.spec.host_network);
+        let listed = listed.iter().filter(|(id, _)| on_pod_network(id));
+        findings.extend(listed.filter_map(|(id, address)| without_service(ns, id, address, services)));
     }
     Ok(Answered::judged(findings).blind(blind))
 }
@@ -101,10 +96,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn monmap<'s>(facts: &Facts<'s>) -> Result<Result<&'s [MapMon], Vec<Unknown>>, Gap> {
     Ok(match quorum(facts)? {
         Quorum::Holds { map: Some(map), .. } => Ok(map),
-        Quorum::Holds { map: None, .. } => match facts.quorum_status().settled()? {
-            Ok(status) => Ok(&status.monmap.mons),
-            Err(unknown) => Err(vec![unknown]),
-        },
+        Quorum::Holds { map: None, .. } => {
+            facts.quorum_status().settled()?.map(|it| &it.monmap.mons[..]).map_err(|it| vec![it])
+        }
         Quorum::Lost(lost) => Ok(lost.monmap),
         Quorum::Open(blind) => Err(blind),
     })
@@ -118,31 +112,24 @@ fn elsewhere<'c>(cluster: &'c CephCluster, map: &'c ConfigMap) -> BTreeSet<&'c s
     asked.chain(noted).chain([mon.floating_mon.name.as_str()]).filter(|id| !id.is_empty()).collect()
 }
 
-fn remedy(ns: &str) -> Remedy {
-    Remedy::proved(say!("with a quorum the monmap is right: scale the operator to 0, keep a copy of the ConfigMap, correct it by the monmap, and start the operator again. If a listed monitor is not needed, let the operator remove it. Never change the monmap by the ConfigMap"))
-        .command(format!("kubectl -n {ns} get configmap {ENDPOINTS} -o yaml"))
-        .command(format!("kubectl -n {ns} get deploy,svc -l app=rook-ceph-mon -o wide"))
+fn remedy() -> Remedy {
+    Remedy::proved(say!(
+        "with a quorum the monmap is right: scale the operator to 0, keep a copy of the ConfigMap, correct it by the monmap, and start the operator again. If a listed monitor is not needed, let the operator remove it. Never change the monmap by the ConfigMap"
+    ))
 }
 
 fn gone<'i>(ns: &str, ids: impl Iterator<Item = &'i str> + Clone) -> Finding {
     let object = ObjectRef::new(kinds::CONFIG_MAP, ns, ENDPOINTS);
     let summary = say!("the ConfigMap {} does not exist, though monitors do ({})", ENDPOINTS, list(ids.clone()));
     let remedy = Remedy::proved(say!("restore the ConfigMap from a backup, or write data, mapping and maxMonId by the monmap; do not restart the operator before that"))
-        .later("if a backup lists these monitors", &format!("kubectl -n {ns} create -f <backup of the ConfigMap>"))
-        .command(format!("kubectl -n {ns} get deploy,svc -l app=rook-ceph-mon -o wide"));
-    Finding::warning(object.clone(), summary, remedy).at(ids.map(daemon)).evidence([Evidence::field(
-        &object,
-        "metadata",
-        "not found",
-    )])
+        .later("if a backup lists these monitors", &format!("kubectl -n {ns} create -f <backup of the ConfigMap>"));
+    let evidence = Evidence::field(&object, "metadata", "not found");
+    Finding::warning(object, summary, remedy).at(ids.map(daemon)).evidence([evidence])
 }
 
 /// Two monitors with one address, mostly as the operator was stopped while it replaced one by the other.
 fn twice(facts: &Facts<'_>, object: &ObjectRef, text: &str, listed: &[(&str, &str)]) -> Result<Option<Finding>, Gap> {
-    let mut by_address: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
-    for (id, address) in listed {
-        by_address.entry(address).or_default().push(id);
-    }
+    let by_address = grouped(listed.iter().map(|(id, address)| (*address, *id)));
     let Some((address, ids)) = by_address.into_iter().find(|(_, ids)| ids.len() > 1) else { return Ok(None) };
     let summary = say!(
         "{} are listed with the same address, {}, and programs of Ceph end when they read such a list",
@@ -154,7 +141,7 @@ fn twice(facts: &Facts<'_>, object: &ObjectRef, text: &str, listed: &[(&str, &st
         ids.iter().partition(|id| running.iter().any(|mon| mon.id == **id && mon.runs()));
     let remedy = match (runs.as_slice(), surplus.as_slice()) {
         ([_], [surplus]) => without(facts.cluster()?, surplus, text),
-        _ => remedy(&object.namespace),
+        _ => or_advice(remedy()),
     };
     let seen = Evidence::field(object, "data.data", format!("{address} for {}", ids.join(" and ")));
     let finding = Finding::warning(object.clone(), summary, remedy).detail("address");
@@ -169,20 +156,7 @@ fn without(cluster: &Cluster, surplus: &str, text: &str) -> Remedy {
         surplus,
         ENDPOINTS
     ));
-    rewrite(cluster, &left.collect::<Vec<_>>().join(",")).into_iter().fold(remedy, Remedy::command)
-}
-
-/// The commands that write another list while the operator is stopped.
-fn rewrite(cluster: &Cluster, list: &str) -> [String; 4] {
-    let data = serde_json::json!({"data": {"data": list}});
-    let (ns, operator_ns) = (&cluster.ns, &cluster.operator_ns);
-    let scale = |replicas: u8| format!("kubectl -n {operator_ns} scale deployment {OPERATOR} --replicas={replicas}");
-    [
-        format!("kubectl -n {ns} get configmap {ENDPOINTS} -o yaml > {ENDPOINTS}.backup.yaml"),
-        scale(0),
-        format!("kubectl -n {ns} patch configmap {ENDPOINTS} --type merge -p {}", quoted(&data.to_string())),
-        scale(1),
-    ]
+    rewrite(cluster, "data", &left.collect::<Vec<_>>().join(",")).into_iter().fold(remedy, Remedy::command)
 }
 
 /// The list as the monmap has it, with the monitors that others run. Rook lists the old port where a monitor has both.
@@ -224,16 +198,16 @@ fn differing(
     }
     let map: Vec<String> = monmap.iter().map(|mon| format!("{}={}", mon.name, addresses(mon))).collect();
     let summary = say!("the ConfigMap {} and the monmap disagree: {}", ENDPOINTS, crate::lang::listed(what));
-    let remedy = by_monmap(text, listed, monmap).into_iter().fold(remedy(&object.namespace), |remedy, list| {
+    let remedy = by_monmap(text, listed, monmap).into_iter().fold(remedy(), |remedy, list| {
         let whens = ["with a quorum", "then", "then, with mapping and maxMonId covering these monitors", "then"];
-        whens.into_iter().zip(rewrite(cluster, &list)).fold(remedy, |remedy, (when, run)| remedy.later(when, &run))
+        whens
+            .into_iter()
+            .zip(rewrite(cluster, "data", &list))
+            .fold(remedy, |remedy, (when, run)| remedy.later(when, &run))
     });
-    Some(
-        Finding::warning(object.clone(), summary, remedy)
-            .detail("monmap")
-            .at(ids.into_iter().map(daemon))
-            .evidence([Evidence::field(object, "data.data", text), Evidence::ceph("quorum_status", map.join(" "))]),
-    )
+    let finding =
+        Finding::warning(object.clone(), summary, or_advice(remedy)).detail("monmap").at(ids.into_iter().map(daemon));
+    Some(finding.evidence([Evidence::field(object, "data.data", text), Evidence::ceph("quorum_status", map.join(" "))]))
 }
 
 fn is_unknown(mon: &MapMon) -> bool {
@@ -291,12 +265,8 @@ fn without_service(ns: &str, id: &str, address: &str, services: &[Service]) -> O
         Some(_) => remedy.later("if the monmap has this address", &format!("{made} replace --force -f -")),
     };
     let listed = ObjectRef::new(kinds::CONFIG_MAP, ns, ENDPOINTS);
-    Some(
-        Finding::warning(object, summary, remedy)
-            .also([deployment(ns, id)])
-            .at([daemon(id)])
-            .evidence([evidence, Evidence::field(&listed, "data.data", format!("{id}={address}"))]),
-    )
+    let finding = Finding::warning(object, summary, remedy).also([deployment(ns, id)]).at([daemon(id)]);
+    Some(finding.evidence([evidence, Evidence::field(&listed, "data.data", format!("{id}={address}"))]))
 }
 
 /// A Service as Rook makes it.

@@ -1,11 +1,12 @@
 use jiff::SignedDuration;
 
-use super::{EXTERNAL, Quorum, assigned_nodes, daemon, is_expected, list, mons, outside, quorum};
+use super::{Quorum, assigned_nodes, daemon, is_expected, list, mons, node_of, outside, own, quorum};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
+use crate::checks::ceph::patch_cluster;
 use crate::checks::opr::{OPERATOR, older, operator, operator_log};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, LogLine, Settled, both};
+use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both};
 use crate::objects::rook::CephCluster;
 use crate::say;
 
@@ -47,12 +48,11 @@ pub(crate) const BLOCKED: &[&str] = &[
     "when allowMultiplePerNode is false",
 ];
 const NOT_TO_ONE: &str = "cannot reduce mon quorum size from 2 to 1";
+const VARIABLE: &str = "ROOK_MON_OUT_TIMEOUT";
 const RECENT: SignedDuration = SignedDuration::from_mins(30);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable(EXTERNAL));
-    }
+    let here = own(facts)?;
     let cluster = facts.ceph_cluster()?;
     let quorum = quorum(facts)?;
     // Without a quorum no failover is possible, whatever the settings say.
@@ -63,7 +63,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let out = missing(facts, outside(facts, &quorum)?)?;
     let mut findings: Vec<Finding> =
-        off(facts, cluster)?.map(|(what, said)| switched_off(cluster, &what, said, &out)).into_iter().collect();
+        off(facts, cluster)?.map(|(what, said)| switched_off(here, &what, said, &out)).into_iter().collect();
     let texts = match (out.is_empty(), members) {
         (false, _) => BLOCKED,
         (true, 2) if cluster.spec.mon.count == 1 => &[NOT_TO_ONE],
@@ -75,7 +75,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let line =
         log.and_then(|(pod, log)| Some((pod, log.last_of(texts).filter(|line| !older(facts, line.at, RECENT))?)));
-    findings.extend(line.map(|(pod, line)| blocked(cluster, pod, line, &out)));
+    findings.extend(line.map(|(pod, line)| blocked(here, pod, line, &out)));
     Ok(Answered::judged(findings))
 }
 
@@ -85,15 +85,14 @@ fn missing<'s>(facts: &Facts<'s>, outside: Vec<&'s str>) -> Result<Vec<&'s str>,
     let mut missing = Vec::new();
     for id in outside {
         let mon = mons.iter().find(|mon| mon.id == id);
-        let node = mon.and_then(|mon| mon.node).or_else(|| assigned.get(id).map(String::as_str));
-        missing.extend((!is_expected(facts, mon, node)?).then_some(id));
+
+        missing.extend((!is_expected(facts, mon, node_of(id, &mons, &assigned))?).then_some(id));
     }
     Ok(missing)
 }
 
 /// What switches the failover off, and where that stands.
 fn off(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<(Text, Evidence)>, Gap> {
-    const VARIABLE: &str = "ROOK_MON_OUT_TIMEOUT";
     let mon = &cluster.spec.health_check.daemon_health.mon;
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let operator = operator(facts)?;
@@ -117,38 +116,43 @@ fn is_zero(duration: &str) -> bool {
     duration.contains('0') && !duration.contains(|c: char| ('1'..='9').contains(&c))
 }
 
-fn switched_off(cluster: &CephCluster, what: &Text, said: Evidence, out: &[&str]) -> Finding {
-    let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
-    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
+fn switched_off(cluster: &Cluster, what: &Text, said: Evidence, out: &[&str]) -> Finding {
     let (severity, summary) = if out.is_empty() {
         (Severity::Info, say!("Rook replaces no lost monitor: {}", what))
     } else {
         let names = list(out.iter().copied());
         (Severity::Warning, say!("Rook will not replace {}, out of quorum: {}", names, what))
     };
+    let switch_on = if said.field.ends_with(VARIABLE) {
+        format!("kubectl -n {} set env deployment/{OPERATOR} {VARIABLE}-", cluster.operator_ns)
+    } else {
+        patch_cluster(cluster, r#""healthCheck":{"daemonHealth":{"mon":{"disabled":false,"timeout":"10m"}}}"#)
+    };
     let remedy = Remedy::advice(say!("bring the monitor back, or let Rook replace lost monitors again (after ten minutes by default; the operator's variable overrides the CephCluster)"))
-        .command(format!("kubectl -n {ns} patch cephcluster {name} --type merge -p '{{\"spec\":{{\"healthCheck\":{{\"daemonHealth\":{{\"mon\":{{\"disabled\":false,\"timeout\":\"10m\"}}}}}}}}}}'"));
-    Finding::new(severity, object, summary, remedy).at(out.iter().map(|id| daemon(id))).evidence([said])
+        .command(switch_on);
+    Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
+        .at(out.iter().map(|id| daemon(id)))
+        .evidence([said])
 }
 
-fn blocked(cluster: &CephCluster, pod: &PodRow, line: &LogLine, out: &[&str]) -> Finding {
-    let ns = &cluster.metadata.namespace;
-    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
+fn blocked(cluster: &Cluster, pod: &PodRow, line: &LogLine, out: &[&str]) -> Finding {
+    let object = ObjectRef::cluster(cluster);
     let quoted = Evidence::log(&pod.ns, &pod.name, OPERATOR, line);
     if out.is_empty() {
         let summary = say!("one monitor is wanted and two are there: Rook does not go back from two to one");
         let remedy = Remedy::advice(say!(
             "ask for three monitors (or two again): with two the loss of either stops the cluster"
         ))
-        .command(format!("kubectl -n {ns} get cephcluster {} -o jsonpath='{{.spec.mon}}'", cluster.metadata.name));
+        .later("if there is a node for each monitor", &patch_cluster(cluster, r#""mon":{"count":3}"#));
         return Finding::info(object, summary, remedy).detail("two").evidence([quoted]);
     }
     let names = list(out.iter().copied());
     let summary =
         say!("Rook cannot replace {} (out of quorum): the new monitor finds no node or does not start", names);
-    let remedy = Remedy::advice(say!("bring {} back, or give Rook a node without a monitor that its placement allows (uncordoned, without taints, with room); allowMultiplePerNode only trades one risk for another", names))
-        .command("kubectl get nodes")
-        .command(format!("kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide"));
+    let remedy = Remedy::advice(say!(
+        "bring {} back, or give Rook a node without a monitor that its placement allows (uncordoned, without taints, with room); allowMultiplePerNode only trades one risk for another",
+        names
+    ));
     Finding::warning(object, summary, remedy).detail("blocked").at(out.iter().map(|id| daemon(id))).evidence([quoted])
 }
 

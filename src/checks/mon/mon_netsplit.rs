@@ -1,12 +1,11 @@
-use super::{EXTERNAL, Lost, Mon, Quorum, daemon, deployment, is_joining, list, majority, mons, outside, quorum};
+use super::{Lost, Mon, Quorum, deployment, is_joining, list, majority, mons, outside, own, places, quorum};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::ceph::{ceph_command, toned};
+use crate::check::{Answered, Evidence, Finding, FixKind, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::ceph::toned;
 use crate::checks::node::service_proxy_down::restart_proxy;
-use crate::facts::{Cluster, Each, Facts, Gap, MonPod, Settled, both};
+use crate::facts::{Cluster, Facts, Gap, MonPod, Settled, Unknown, both};
 use crate::lang::clauses;
 use crate::objects::ceph::{HealthCheck, MonStatus};
-use crate::objects::kube::Pod;
 use crate::say;
 
 check! {
@@ -37,10 +36,7 @@ check! {
 const CODE: &str = "MON_NETSPLIT";
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let cluster = facts.cluster()?;
-    if cluster.external {
-        return Ok(Answered::NotApplicable(EXTERNAL));
-    }
+    let cluster = own(facts)?;
     let (quorum, health) = both(quorum(facts), facts.ceph_health().settled())?;
     let mons = mons(facts)?;
     let (mut findings, mut blind) = (Vec::new(), Vec::new());
@@ -53,18 +49,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Quorum::Open(more) => blind.extend(more.iter().cloned()),
         Quorum::Lost(lost) => {
             let answered: Vec<&str> = lost.answered.iter().map(|status| status.name.as_str()).collect();
-            let opened = opened(facts, &mons, &answered)?;
-            let settled: Vec<&Mon<'_>> =
-                opened.seen.iter().filter(|(_, pod)| !is_joining(facts, pod)).map(|(mon, _)| *mon).collect();
-            blind.extend(opened.blind);
+            let settled = settled(facts, &mons, &answered, &mut blind)?;
             findings.extend(is_apart(lost, settled.len()).then(|| nobody_sees(cluster, &settled, lost)));
         }
         Quorum::Holds { .. } => {
-            let opened = opened(facts, &mons, &outside(facts, &quorum)?)?;
-            let settled = opened.seen.into_iter().filter(|(_, pod)| !is_joining(facts, pod)).map(|(mon, _)| mon);
+            let settled = settled(facts, &mons, &outside(facts, &quorum)?, &mut blind)?;
             let asked =
                 facts.each(settled, |facts, mon| facts.mon_socket(&MonPod { id: mon.id, pod: &mon.pod.name }))?;
-            blind.extend(opened.blind.into_iter().chain(asked.blind));
+            blind.extend(asked.blind);
             let lonely = asked.seen.iter().filter(|(_, status)| is_lonely(status));
             findings.extend(lonely.map(|(mon, status)| out_of_reach(cluster, mon, status)));
         }
@@ -81,6 +73,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn open_the_way(finding: &mut Finding, is_on_host: bool) {
     const OPEN: &str = "firewall-cmd --permanent --add-service=ceph-mon && firewall-cmd --reload";
     finding.remedy = finding.at.iter().filter_map(Place::as_node).fold(finding.remedy.clone(), |remedy, node| {
+        let remedy = Remedy { fix: FixKind::Guided, ..remedy };
         if is_on_host {
             remedy.later("if firewalld closes 3300 and 6789", &format!("{OPEN}  # on {node}"))
         } else {
@@ -89,11 +82,17 @@ fn open_the_way(finding: &mut Finding, is_on_host: bool) {
     });
 }
 
-/// The pods of those of these monitors that run; they tell since when.
-fn opened<'m, 's>(facts: &Facts<'s>, mons: &'m [Mon<'s>], ids: &[&str]) -> Result<Each<&'m Mon<'s>, &'s Pod>, Gap> {
-    let ns = facts.cluster()?.ns.as_str();
+/// Those of these monitors that run, and had their time to join.
+fn settled<'m, 's>(
+    facts: &Facts<'s>,
+    mons: &'m [Mon<'s>],
+    ids: &[&str],
+    blind: &mut Vec<Unknown>,
+) -> Result<Vec<&'m Mon<'s>>, Gap> {
     let running = mons.iter().filter(|mon| mon.runs() && ids.contains(&mon.id));
-    facts.each(running, |facts, mon| facts.pod(ns, &mon.pod.name))
+    let opened = facts.each(running, |facts, mon| facts.pod(&mon.pod.ns, &mon.pod.name))?;
+    blind.extend(opened.blind);
+    Ok(opened.seen.into_iter().filter(|(_, pod)| !is_joining(facts, pod)).map(|(mon, _)| mon).collect())
 }
 
 /// It looks for others; one that synchronizes has found one.
@@ -107,14 +106,11 @@ fn is_apart(lost: &Lost<'_>, settled: usize) -> bool {
     needed > 1 && settled >= needed && lost.answered.iter().all(|status| is_lonely(status))
 }
 
-fn places(mon: &Mon<'_>) -> impl Iterator<Item = Place> {
-    [daemon(mon.id)].into_iter().chain(mon.node.map(Place::node))
-}
-
-fn remedy(ns: &str, whom: &Text) -> Remedy {
-    Remedy::guided(say!("repair the network between {}: pod network, Service proxy, NetworkPolicies and firewalls on ports 3300 and 6789, MTU, routes of the storage network, clocks; do not restart or delete monitors for it. From one monitor's pod try port 3300 of another: if its pod address answers and its Service address does not, the Service proxy of that node is at fault; if neither does, a policy, a firewall or the pod network; if both do, the MTU or the clocks", whom))
-        .command(format!("kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide"))
-        .command(format!("kubectl -n {ns} get svc,networkpolicies -o wide"))
+fn remedy(whom: &Text) -> Remedy {
+    Remedy::advice(say!(
+        "repair the network between {}: pod network, Service proxy, NetworkPolicies and firewalls on ports 3300 and 6789, MTU, routes of the storage network, clocks; do not restart or delete monitors for it. From one monitor's pod try port 3300 of another: if its pod address answers and its Service address does not, the Service proxy of that node is at fault; if neither does, a policy, a firewall or the pod network; if both do, the MTU or the clocks",
+        whom
+    ))
 }
 
 /// What Ceph reports: `Netsplit detected between mon.b and mon.c`, or between two places of the CRUSH tree.
@@ -127,10 +123,10 @@ fn reported(cluster: &Cluster, mons: &[Mon<'_>], check: &HealthCheck) -> Finding
         [] => say!("these places"),
         named => say!("{}", list(named.iter().map(|mon| mon.id))),
     };
-    let remedy = remedy(&cluster.ns, &whom).command(ceph_command(cluster, "mon dump"));
+    let remedy = remedy(&whom);
     Finding::new(toned(check, Severity::Warning), ObjectRef::cluster(cluster), summary, remedy)
         .detail(CODE)
-        .at(named.into_iter().flat_map(places))
+        .at(named.into_iter().flat_map(|mon| places(mon.id, mon.node)))
         .evidence(details.iter().map(|detail| Evidence::ceph("health detail", format!("{CODE}: {detail}"))))
 }
 
@@ -139,25 +135,23 @@ fn names(detail: &str, id: &str) -> bool {
 }
 
 fn nobody_sees(cluster: &Cluster, settled: &[&Mon<'_>], lost: &Lost<'_>) -> Finding {
-    let states: Vec<String> =
-        lost.answered.iter().map(|status| format!("mon.{} {}", status.name, status.state)).collect();
     let summary = say!(
         "{} of {} monitors run and answer, and none reaches enough others ({})",
         lost.answered.len(),
         lost.map.len(),
-        states.join(", ")
+        lost.states()
     );
     let whom = say!("{}", list(settled.iter().map(|mon| mon.id)));
     let told = lost.answered.iter().map(|status| Evidence::socket(&format!("mon.{}", status.name), state(status)));
-    Finding::critical(ObjectRef::cluster(cluster), summary, remedy(&cluster.ns, &whom))
-        .at(settled.iter().flat_map(|mon| places(mon)))
+    Finding::critical(ObjectRef::cluster(cluster), summary, remedy(&whom))
+        .at(settled.iter().flat_map(|mon| places(mon.id, mon.node)))
         .evidence(told)
 }
 
 fn out_of_reach(cluster: &Cluster, mon: &Mon<'_>, status: &MonStatus) -> Finding {
     let summary = say!("mon.{} runs and does not reach the quorum ({})", mon.id, status.state);
     let whom = say!("mon.{} and the others", mon.id);
-    Finding::warning(deployment(&cluster.ns, mon.id), summary, remedy(&cluster.ns, &whom)).at(places(mon)).evidence([
+    Finding::warning(deployment(&cluster.ns, mon.id), summary, remedy(&whom)).at(places(mon.id, mon.node)).evidence([
         Evidence::socket(&format!("mon.{}", mon.id), state(status)),
         Evidence::pod_row(mon.pod, &cluster.ns),
     ])

@@ -1,11 +1,11 @@
 use super::ends::failed_with;
-use super::switched_network::{ENFORCE, Moved, switched};
-use super::{EXTERNAL, by_id, daemon, deployment, failing_over, flag, list};
+use super::switched_network::{ENFORCE, switched};
+use super::{by_id, daemon, deployment, failing_over, flag, list, own};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::patch_cluster;
 use crate::checks::opr::{OPERATOR_CONFIG, operator};
-use crate::facts::{Facts, Gap, Settled, both};
+use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::objects::address::is_masked;
 use crate::objects::kube::ConfigMap;
 use crate::objects::rook::CephCluster;
@@ -44,9 +44,7 @@ check! {
 const ABSENT: &[&str] = &["(99) Cannot assign requested address"];
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable(EXTERNAL));
-    }
+    own(facts)?;
     let cluster = facts.ceph_cluster()?;
     let (deployments, nodes) = both(facts.mon_deployments(), facts.nodes().settled())?;
     let mut findings = Vec::new();
@@ -66,33 +64,23 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             Err(unknown) => blind.push(unknown),
         }
     }
-    match nodes {
-        Ok(nodes) => {
-            for (id, it) in deployments.iter().filter(|(_, it)| !it.spec.template.spec.host_network) {
-                let public = flag(&it.spec.template.spec, "--public-addr");
-                let public = public.filter(|address| !is_masked(address));
-                if let Some(node) = nodes.iter().find(|node| Some(node.address.as_str()) == public) {
-                    let what = say!("the address of node {}, though its pod is on the pod network", node.name);
-                    let told = Evidence::field(
-                        &deployment(&cluster.metadata.namespace, id),
-                        "spec.template arguments",
-                        format!("--public-addr={}, hostNetwork false", node.address),
-                    );
-                    let back = patch_cluster(facts.cluster()?, r#""network":{"provider":"host"}"#);
-                    let back = ("if the cluster was on the host network before", back.as_str());
-                    findings.push(cut_off(cluster, id, &node.address, &what, back).evidence([told]));
-                }
-            }
-        }
-        Err(unknown) => blind.push(unknown),
+    let nodes = known(nodes, &mut blind).unwrap_or_default();
+    let on_pod_network = || deployments.iter().filter(|(_, it)| !it.spec.template.spec.host_network);
+    for (id, it) in on_pod_network() {
+        let public = flag(&it.spec.template.spec, "--public-addr").filter(|address| !is_masked(address));
+        let Some(node) = nodes.iter().find(|node| Some(node.address.as_str()) == public) else { continue };
+        let what = say!("the address of node {}, though its pod is on the pod network", node.name);
+        let told = format!("--public-addr={}, hostNetwork false", node.address);
+        let told = Evidence::field(&deployment(&cluster.metadata.namespace, id), "spec.template arguments", told);
+        let back = patch_cluster(facts.cluster()?, r#""network":{"provider":"host"}"#);
+        let back = ("if the cluster was on the host network before", back.as_str());
+        findings.push(cut_off(cluster, id, &node.address, &what, back).evidence([told]));
     }
     let ended = failed_with(facts, ABSENT)?;
     for (failed, words) in ended.seen.into_iter().filter(|(failed, _)| failed.pod.spec.host_network) {
         let Some(public) = flag(&failed.pod.spec, "--public-addr") else { continue };
-        let moved = Moved { id: failed.mon.id, node: &failed.mon.pod.node, address: public };
-        let left = deployments.iter().filter(|(id, it)| **id != failed.mon.id && !it.spec.template.spec.host_network);
-        let left: Vec<&str> = left.map(|(id, _)| *id).collect();
-        if let Some(finding) = switched(facts, cluster, &moved, &left)? {
+        let left: Vec<&str> = on_pod_network().map(|(id, _)| *id).filter(|id| *id != failed.mon.id).collect();
+        if let Some(finding) = switched(facts, cluster, &failed.mon, public, &left)? {
             findings.push(finding.evidence([words]));
             continue;
         }
@@ -150,7 +138,6 @@ fn cut_off(cluster: &CephCluster, id: &str, address: &str, what: &Text, (when, b
     let ns = &cluster.metadata.namespace;
     let summary = say!("the address of mon.{} ({}) is {}", id, address, what);
     let remedy = Remedy::proved(say!("restore the earlier network setting or the node's earlier address, so that mon.{} serves again. Then change the network by failing the monitors over one at a time, while the others hold the quorum. Without a quorum, try the old address before you touch the monmap", id))
-        .later(when, back)
-        .command(format!("kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide"));
+        .later(when, back);
     Finding::warning(deployment(ns, id), summary, remedy).at([daemon(id)])
 }

@@ -1,10 +1,10 @@
 use super::ends::{Failed, failed};
-use super::{EXTERNAL, PREFIX, daemon, deployment};
+use super::{PREFIX, daemon, deployment, own};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy};
 use crate::checks::opr::ago;
 use crate::facts::{Each, Facts, Gap, Settled};
-use crate::lang::Words;
+use crate::knowledge::Failure;
 use crate::objects::kube::{Deployment, Event};
 use crate::say;
 
@@ -36,15 +36,8 @@ check! {
     breaks: MonRuns,
 }
 
-/// What the end of a monitor's run says, by a part of its text or of the log that it left.
-const MEANINGS: &[(&str, Words)] =
-    &[("Corruption", || say!("its store is damaged")), ("Input/output error", || say!("its disk fails"))];
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable(EXTERNAL));
-    }
-    let ns = facts.cluster()?.ns.as_str();
+    let ns = own(facts)?.ns.as_str();
     let Each { seen, mut blind } = failed(facts)?;
     let mut findings: Vec<Finding> =
         seen.iter().map(|(_, failed)| finding(facts, ns, failed)).collect::<Result<_, _>>()?;
@@ -58,13 +51,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn finding(facts: &Facts<'_>, ns: &str, failed: &Failed<'_>) -> Result<Finding, Gap> {
     let Failed { mon, .. } = failed;
     // Its last words are further evidence only: without them the finding stands.
-    let texts: Vec<&str> = MEANINGS.iter().map(|(text, _)| *text).collect();
-    let words = failed.last_words(facts, &texts).settled()?.unwrap_or_default();
-    let meaning = |words: &Evidence| MEANINGS.iter().find(|(text, _)| words.excerpt.contains(text)).map(|it| it.1);
-    let meaning = words.as_ref().and_then(meaning);
+    let (meaning, words) = failed.reason(facts, "store").settled()?.unwrap_or_default().unzip();
     let event = complaint(facts, ns, &mon.pod.name)?;
     let reason = match (meaning, event) {
-        (Some(meaning), _) => say!("{}, {}", mon.pod.status, meaning()),
+        (Some(meaning), _) => say!("{}, {}", mon.pod.status, meaning.why()),
         (None, Some(event)) => say!("{}, {}", mon.pod.status, event.reason),
         (None, None) => say!("{}", mon.pod.status),
     };
@@ -72,13 +62,16 @@ fn finding(facts: &Facts<'_>, ns: &str, failed: &Failed<'_>) -> Result<Finding, 
         "" => say!("mon.{} does not run: {}", mon.id, reason),
         node => say!("mon.{} does not run on {}: {}", mon.id, node, reason),
     };
-    let remedy = Remedy::open(say!("repair what its pod's status and events name; leave its data alone. If its store is damaged and the others hold the quorum, leave that to Rook's failover"))
-        .command(format!("kubectl -n {ns} describe pod {}", mon.pod.name))
-        .later("if it cannot be repaired and the others hold the quorum, so that Rook replaces it in ten minutes", &format!("kubectl -n {ns} scale deployment rook-ceph-mon-{} --replicas=0", mon.id));
-    let crashes = mon.pod.status.contains("CrashLoopBackOff") || mon.pod.status.contains("Error");
-    let previous = format!("kubectl -n {ns} logs {} -c mon --previous --tail=50", mon.pod.name);
-    let object = deployment(ns, mon.id);
-    Ok(Finding::warning(object, summary, if crashes { remedy.command(previous) } else { remedy })
+    let unknown = || {
+        say!(
+            "repair what keeps its pod from running; leave its data alone. If its store is damaged and the others hold the quorum, leave that to Rook's failover"
+        )
+    };
+    let remedy = Remedy::open(meaning.map_or_else(unknown, Failure::cure)).later(
+        "if it cannot be repaired and the others hold the quorum, so that Rook replaces it in ten minutes",
+        &format!("kubectl -n {ns} scale deployment rook-ceph-mon-{} --replicas=0", mon.id),
+    );
+    Ok(Finding::warning(deployment(ns, mon.id), summary, remedy)
         .at([daemon(mon.id), Place::node(&mon.pod.node)])
         .lacks(meaning.map(|_| &[][..]))
         .evidence([Evidence::pod_row(mon.pod, ns)])

@@ -1,8 +1,8 @@
 use super::{
-    EXTERNAL, Mon, Quorum, assigned_nodes, daemon, deployment, is_expected, list, majority, mons, outside, quorum,
+    Mon, Quorum, assigned_nodes, deployment, is_expected, list, majority, mons, node_of, outside, own, places, quorum,
 };
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, Remedy, Severity};
 use crate::checks::ceph::patch_cluster;
 use crate::checks::node::probes;
 use crate::checks::opr::{OPERATOR, operator_log};
@@ -39,9 +39,7 @@ check! {
 const PATIENT: &str = r#""healthCheck":{"livenessProbe":{"mon":{"probe":{"timeoutSeconds":10,"failureThreshold":6}}}}"#;
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable(EXTERNAL));
-    }
+    own(facts)?;
     let quorum = quorum(facts)?;
     let outside = outside(facts, &quorum)?;
     let (inside, total) = match quorum {
@@ -62,7 +60,7 @@ fn finding(facts: &Facts<'_>, id: &str, inside: &[&str], total: usize, mons: &[M
     let ns = facts.cluster()?.ns.as_str();
     let mon = mons.iter().find(|mon| mon.id == id);
     let assigned = assigned_nodes(facts)?;
-    let node = mon.and_then(|mon| mon.node).or_else(|| assigned.get(id).map(String::as_str));
+    let node = node_of(id, mons, &assigned);
     let spare = inside.len().saturating_sub(majority(total));
     let risk = match spare {
         0 => say!("the loss of one more stops the cluster"),
@@ -76,13 +74,11 @@ fn finding(facts: &Facts<'_>, id: &str, inside: &[&str], total: usize, mons: &[M
         list(inside.iter().copied()),
         risk
     );
-    let remedy = Remedy::guided(say!("bring the pod of mon.{} (or its node) back: it rejoins by itself. After its timeout Rook makes a new monitor instead, which needs a free node; delete no monitor by hand", id))
-        .command(format!("kubectl -n {ns} get pods -l app=rook-ceph-mon,mon={id} -o wide"))
-        .command(format!("kubectl -n {ns} describe pod -l app=rook-ceph-mon,mon={id}"));
-    let probe = match mon {
-        Some(mon) => probes::failed(facts, ns, &mon.pod.name, probes::LIVENESS)?,
-        None => None,
-    };
+    let remedy = Remedy::advice(say!(
+        "bring the pod of mon.{} (or its node) back: it rejoins by itself. After its timeout Rook makes a new monitor instead, which needs a free node; delete no monitor by hand",
+        id
+    ));
+    let probe = mon.map_or(Ok(None), |mon| probes::failed(facts, ns, &mon.pod.name, probes::LIVENESS))?;
     let (summary, remedy) = match probe {
         Some(_) => (
             say!(
@@ -101,7 +97,7 @@ fn finding(facts: &Facts<'_>, id: &str, inside: &[&str], total: usize, mons: &[M
     let calm = probe.is_none() && is_expected(facts, mon, node)?;
     let severity = if calm { Severity::Info } else { Severity::Warning };
     Ok(Finding::new(severity, deployment(ns, id), summary, remedy)
-        .at([daemon(id)].into_iter().chain(node.map(Place::node)))
+        .at(places(id, node))
         .evidence(probe.map(Evidence::event))
         .evidence(health(facts, id)?)
         .evidence(mon.map(|mon| Evidence::pod_row(mon.pod, ns)))

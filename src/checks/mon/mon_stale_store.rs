@@ -1,12 +1,14 @@
 use jiff::SignedDuration;
 
 use super::ends::failed_with;
-use super::{EXTERNAL, Mon, daemon, deployment, flag, mons, severity_of_one};
+use super::{Mon, daemon, deployment, flag, mons, own, severity_of_one};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, Place, Remedy};
+use crate::check::{Answered, Evidence, Finding, Place, Remedy, quote};
 use crate::checks::access::ceph_command_unavailable::refuses_key;
+use crate::checks::csi::or_advice;
 use crate::checks::opr::older;
-use crate::facts::{Each, Facts, Gap, LogLine, MonPod, Settled, both};
+use crate::facts::tables::PodRow;
+use crate::facts::{Facts, Gap, LogLine, MonPod, Settled, both};
 use crate::objects::kube::Pod;
 use crate::objects::rook::CephCluster;
 use crate::say;
@@ -51,64 +53,47 @@ const NOT_EMPTY: &str = "already exists and is not empty";
 const STARTING: SignedDuration = SignedDuration::from_mins(10);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable(EXTERNAL));
-    }
+    own(facts)?;
     let cluster = facts.ceph_cluster()?;
-    let ((ended, strangers), refusing) = both(both(failed_with(facts, FOREIGN), strangers(facts)), refusing(facts))?;
+    let ((status, mons), (ended, mgrs)) =
+        both(both(facts.ceph_status().settled(), mons(facts)), both(failed_with(facts, FOREIGN), facts.mgr_pods()))?;
+    // Without an answer of Ceph every monitor is asked.
+    let inside = status.as_ref().map_or(&[][..], |status| &status.quorum_names);
+    let outside = || mons.iter().filter(|mon| mon.runs() && !inside.iter().any(|id| id == mon.id));
+    let strangers = facts.each(outside(), |facts, mon| stranger(facts, mon));
+    // In a cluster that ever worked it is a client with the key of before a rotation.
+    let is_refused = status.as_ref().is_err_and(|unknown| refuses_key(&unknown.why));
+    let new = outside().filter(|_| status.is_err() && mgrs.is_empty());
+    let (strangers, refusing) = both(strangers, facts.each(new, |facts, mon| refusing(facts, mon, is_refused)))?;
     let ends = ended.seen.iter().map(|(failed, words)| finding(cluster, &failed.mon, failed.pod, words.clone()));
-    let others = strangers.seen.iter().chain(&refusing.seen);
-    let others = others.map(|((mon, pod), told)| finding(cluster, mon, pod, told.clone()));
+    let others = strangers.seen.into_iter().chain(refusing.seen);
+    let others = others.filter_map(|(mon, (pod, told))| Some(finding(cluster, mon, pod, told?)));
     let mut findings: Vec<Finding> = ends.chain(others).collect();
     findings.dedup_by(|one, other| one.objects == other.objects);
     Ok(Answered::judged(findings).blind(ended.blind).blind(strangers.blind).blind(refusing.blind))
 }
 
-/// Monitors that refuse the operator's key: they hold that of another cluster.
-fn refusing<'s>(facts: &Facts<'s>) -> Result<Each<(Mon<'s>, &'s Pod), Evidence>, Gap> {
-    let ns = facts.cluster()?.ns.as_str();
-    let ((status, mons), mgrs) = both(both(facts.ceph_status().settled(), mons(facts)), facts.mgr_pods())?;
-    // In a cluster that ever worked it is a client with the key of before a rotation.
-    let running = mons.into_iter().filter(|mon| status.is_err() && mgrs.is_empty() && mon.runs());
-    let opened = facts.each(running, |facts, mon| {
-        let logs = ["mon", MAKES_STORE].map(|container| facts.log(ns, &mon.pod.name, container).settled());
-        let [log, made] = logs;
-        both(both(log, made), facts.pod(ns, &mon.pod.name))
-    })?;
-    let is_refused = status.as_ref().is_err_and(|unknown| refuses_key(&unknown.why));
-    let seen = opened.seen.into_iter().filter_map(|(mon, ((log, made), pod))| {
-        let refuses = |line: &&LogLine| line.text.contains("cephx server client.admin:") && line.text.contains(REFUSED);
-        if let Some(line) = log.ok().and_then(|log| log.lines.iter().rfind(refuses)) {
-            let told = Evidence::log(ns, &mon.pod.name, "mon", line);
-            return Some(((mon, pod), told));
-        }
-        // A store that was there before the first start of a monitor, in a cluster that then does not go on.
-        let is_old = is_refused && mon.pod.restarts == 0 && older(facts, pod.status.start_time, STARTING);
-        let line = made.ok().filter(|_| is_old)?.last(NOT_EMPTY)?;
-        let told = Evidence::log(ns, &mon.pod.name, MAKES_STORE, line);
-        Some(((mon, pod), told))
-    });
-    Ok(Each { seen: seen.collect(), blind: opened.blind })
+/// The pod of a monitor, and what shows that it refuses the operator's key, as it holds that of another cluster.
+fn refusing<'s>(facts: &Facts<'s>, mon: &Mon<'_>, is_refused: bool) -> Result<(&'s Pod, Option<Evidence>), Gap> {
+    let PodRow { ns, name, restarts, .. } = mon.pod;
+    let [log, made] = ["mon", MAKES_STORE].map(|container| facts.log(ns, name, container).settled());
+    let ((log, made), pod) = both(both(log, made), facts.pod(ns, name))?;
+    let refuses = |line: &&LogLine| line.text.contains("cephx server client.admin:") && line.text.contains(REFUSED);
+    let refusal = log.ok().and_then(|log| Some(Evidence::log(ns, name, "mon", log.lines.iter().rfind(refuses)?)));
+    // A store that was there before the first start of a monitor, in a cluster that then does not go on.
+    let is_old = is_refused && *restarts == 0 && older(facts, pod.status.start_time, STARTING);
+    Ok((pod, refusal.or_else(|| quote(ns, name, MAKES_STORE, made.ok().filter(|_| is_old)?, &[NOT_EMPTY]))))
 }
 
-/// Monitors that run and are no members of the quorum that answers, with a map of another cluster.
-fn strangers<'s>(facts: &Facts<'s>) -> Result<Each<(Mon<'s>, &'s Pod), Evidence>, Gap> {
-    let ns = facts.cluster()?.ns.as_str();
-    let (status, mons) = both(facts.ceph_status().settled(), mons(facts))?;
-    // Without an answer of Ceph every monitor is asked.
-    let inside = status.map_or(&[][..], |status| &status.quorum_names);
-    let running = mons.into_iter().filter(|mon| mon.runs() && !inside.iter().any(|id| id == mon.id));
-    let opened = facts.each(running, |facts, mon| {
-        both(facts.mon_socket(&MonPod { id: mon.id, pod: &mon.pod.name }), facts.pod(ns, &mon.pod.name))
-    })?;
-    let seen = opened.seen.into_iter().filter_map(|(mon, (status, pod))| {
-        let ours = flag(&pod.spec, "--fsid")?;
-        let theirs = status.monmap.fsid.as_str();
-        let differs = !theirs.is_empty() && theirs != ours;
-        let told = format!("state {}, monmap.fsid {theirs}; it was started with --fsid={ours}", status.state);
-        differs.then(|| ((mon.clone(), pod), Evidence::socket(&format!("mon.{}", mon.id), told)))
-    });
-    Ok(Each { seen: seen.collect(), blind: opened.blind })
+/// The pod of a monitor, and what it says on its socket, if that is a map of another cluster.
+fn stranger<'s>(facts: &Facts<'s>, mon: &Mon<'_>) -> Result<(&'s Pod, Option<Evidence>), Gap> {
+    let socket = facts.mon_socket(&MonPod { id: mon.id, pod: &mon.pod.name });
+    let (status, pod) = both(socket, facts.pod(&mon.pod.ns, &mon.pod.name))?;
+    let theirs = &status.monmap.fsid;
+    let ours = flag(&pod.spec, "--fsid").filter(|ours| !theirs.is_empty() && ours != theirs);
+    let told =
+        ours.map(|ours| format!("state {}, monmap.fsid {theirs}; it was started with --fsid={ours}", status.state));
+    Ok((pod, told.map(|told| Evidence::socket(&format!("mon.{}", mon.id), told))))
 }
 
 fn finding(cluster: &CephCluster, mon: &Mon<'_>, pod: &Pod, evidence: Evidence) -> Finding {
@@ -130,8 +115,8 @@ fn finding(cluster: &CephCluster, mon: &Mon<'_>, pod: &Pod, evidence: Evidence) 
             .later("only if nobody needs the earlier cluster", &aside)
             .later("when it is moved", &format!("kubectl -n {ns} delete pod {}", mon.pod.name))
     });
-    let remedy = remedy.command(format!("kubectl -n {ns} get configmap rook-ceph-mon-endpoints -o yaml"));
-    Finding::new(severity_of_one(cluster), deployment(ns, mon.id), summary, remedy)
+
+    Finding::new(severity_of_one(cluster), deployment(ns, mon.id), summary, or_advice(remedy))
         .at([daemon(mon.id), Place::node(&mon.pod.node)])
         .evidence([evidence, Evidence::pod_row(mon.pod, ns)])
 }

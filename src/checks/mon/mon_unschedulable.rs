@@ -2,16 +2,18 @@ use std::collections::BTreeSet;
 
 use jiff::SignedDuration;
 
-use super::{EXTERNAL, PREFIX, daemon, deployment, mons};
+use super::{PREFIX, daemon, deployment, mons, own};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
+use crate::checks::csi::or_advice;
 use crate::checks::node::maintenance::in_maintenance;
-use crate::checks::node::taints;
+use crate::checks::node::{bound_to, taints};
 use crate::checks::opr::older;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, Settled};
-use crate::lang::{Words, listed};
-use crate::objects::kube::{Pod, condition};
+use crate::knowledge::{Failure, Step};
+use crate::lang::listed;
+use crate::objects::kube::Pod;
 use crate::say;
 
 check! {
@@ -43,10 +45,7 @@ check! {
 const WAITING: SignedDuration = SignedDuration::from_mins(1);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable(EXTERNAL));
-    }
-    let ns = facts.cluster()?.ns.as_str();
+    let ns = own(facts)?.ns.as_str();
     let ids: BTreeSet<&str> = mons(facts)?.iter().map(|mon| mon.id).collect();
     // A canary of the name of a monitor that exists: MON007 says why Rook tries in vain.
     let is_taken = |row: &PodRow| {
@@ -72,15 +71,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// The scheduler's words, if it has tried for long enough.
 fn unschedulable<'p>(facts: &Facts<'_>, pod: &'p Pod) -> Option<&'p str> {
-    let scheduled = condition(&pod.status.conditions, "PodScheduled").filter(|it| it.status == "False")?;
-    let waits = older(facts, pod.metadata.creation_timestamp, WAITING);
-    (waits && scheduled.reason == "Unschedulable").then_some(scheduled.message.as_str())
+    older(facts, pod.metadata.creation_timestamp, WAITING).then_some(&crate::checks::node::unschedulable(pod)?.message)
 }
 
 /// `words` as the scheduler wrote them, and `named` with the taints that it only counts.
 fn finding(ns: &str, id: &str, pod: &Pod, [words, named]: [&str; 2], nodes: &[NodeRow]) -> Finding {
     let (mon, is_canary) = id.split_once('-').map_or((id, false), |(mon, _)| (mon, true));
-    let bound = pod.spec.node_selector.get("kubernetes.io/hostname").map(String::as_str);
+    let bound = bound_to(pod);
     let blocked = blocked(named, bound, nodes);
     let gone = bound.filter(|bound| !nodes.is_empty() && nodes.iter().all(|node| node.name != **bound));
     let why = match gone {
@@ -95,8 +92,8 @@ fn finding(ns: &str, id: &str, pod: &Pod, [words, named]: [&str; 2], nodes: &[No
     };
     let scheduled = Evidence::field(&object, "pod status.conditions[PodScheduled]", words);
     let places = [daemon(mon)].into_iter().chain(blocked.iter().map(|node| Place::node(node.name.as_str())));
-    let remedy = gone.map_or_else(|| remedy(ns, id, &blocked), |node| without_node(ns, mon, node));
-    Finding::warning(object, summary, remedy)
+    let remedy = gone.map_or_else(|| remedy(named, &blocked), |node| without_node(ns, mon, node));
+    Finding::warning(object, summary, or_advice(remedy))
         .since(pod.metadata.creation_timestamp)
         .at(places.chain(bound.map(Place::node)))
         .evidence([scheduled])
@@ -112,18 +109,12 @@ fn blocked<'n>(words: &str, bound: Option<&str>, nodes: &'n [NodeRow]) -> Vec<&'
 }
 
 fn why(words: &str, bound: Option<&str>, blocked: &[&NodeRow]) -> Text {
-    const KNOWN: &[(&str, Words)] = &[
-        ("anti-affinity", || say!("other nodes have a monitor")),
-        ("Insufficient", || say!("too little CPU or memory is free")),
-        ("PersistentVolumeClaim", || say!("its volume is not bound")),
-        ("volume node affinity", || say!("its volume is on another node")),
-    ];
     let state = |node: &&NodeRow| match node.is_ready() {
         true => say!("{} is cordoned", node.name),
         false => say!("{} is not Ready", node.name),
     };
     let reasons = blocked.iter().map(state);
-    let reasons = reasons.chain(KNOWN.iter().filter(|(text, _)| words.contains(text)).map(|(_, reason)| reason()));
+    let reasons = reasons.chain(Step::MonPlacement.failures().filter(|it| it.is_in(words)).map(Failure::why));
     let bound = bound.filter(|_| blocked.is_empty());
     let mut reasons: Vec<Text> = reasons.chain(bound.map(|bound| say!("it is bound to {}", bound))).collect();
     reasons.sort_by_key(Text::english);
@@ -139,21 +130,25 @@ fn without_node(ns: &str, mon: &str, node: &str) -> Remedy {
         node,
         mon
     ))
-    .command(format!("kubectl get node {node}"))
     .command(format!("# if another node has the data: kubectl -n {ns} patch deploy {PREFIX}{mon} -p '{selector}'"))
 }
 
-fn remedy(ns: &str, id: &str, blocked: &[&NodeRow]) -> Remedy {
+fn remedy(words: &str, blocked: &[&NodeRow]) -> Remedy {
     let cordoned: Vec<&str> = blocked.iter().filter(|it| it.is_ready()).map(|it| it.name.as_str()).collect();
-    let describe = format!("kubectl -n {ns} describe deploy {PREFIX}{id}");
+
     if !cordoned.is_empty() {
         let names = cordoned.join(" ");
         return Remedy::proved(say!("ask whoever cordoned {} whether maintenance goes on; if not, uncordon it: the scheduler places the monitor within seconds (do not delete the monitor and do not set allowMultiplePerNode)", names))
             .command(format!("kubectl uncordon {names}"));
     }
     if let Some(node) = blocked.first() {
-        return Remedy::proved(say!("bring {} back: its monitor returns with its data. Only if that node is gone for good and can run no process any more, delete its Node object: Rook fails the monitor over to a free node while the others hold the quorum", node.name))
-            .command(format!("kubectl describe node {}", node.name));
+        return Remedy::proved(say!(
+            "bring {} back: its monitor returns with its data. Only if that node is gone for good and can run no process any more, delete its Node object: Rook fails the monitor over to a free node while the others hold the quorum",
+            node.name
+        ));
     }
-    Remedy::guided(say!("provide a node that fits, by the scheduler's message; delete no monitor")).command(describe)
+    let cure = Step::MonPlacement.failure(words).map(Failure::cure);
+    Remedy::advice(
+        cure.unwrap_or_else(|| say!("provide a node that fits, by the scheduler's message; delete no monitor")),
+    )
 }

@@ -1,11 +1,10 @@
 use jiff::{SignedDuration, Timestamp};
 
-use super::{EXTERNAL, PREFIX, daemon, existed};
+use super::{by_id, daemon, existed, own, wanted_count};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::opr::{ago, older};
 use crate::facts::{Facts, Gap, both};
-use crate::objects::kube::{Deployment, Meta};
 use crate::objects::rook::CephCluster;
 use crate::say;
 
@@ -38,20 +37,19 @@ const APART: SignedDuration = SignedDuration::from_mins(5);
 const STANDING: SignedDuration = SignedDuration::from_mins(15);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable(EXTERNAL));
-    }
+    own(facts)?;
     let cluster = facts.ceph_cluster()?;
     if existed(cluster) {
         return Ok(Answered::passed());
     }
     let (deployments, mgrs) = both(facts.mon_deployments(), facts.mgr_pods())?;
-    let mut mons: Vec<(Timestamp, &str)> = deployments.iter().filter_map(born).collect();
+    let mut mons: Vec<(Timestamp, &str)> =
+        by_id(deployments).into_iter().filter_map(|(id, it)| Some((it.metadata.creation_timestamp?, id))).collect();
     mons.sort_unstable();
     if !mgrs.is_empty() {
         return Ok(Answered::passed());
     }
-    let wanted = if cluster.spec.mon.count == 0 { 3 } else { cluster.spec.mon.count };
+    let wanted = wanted_count(cluster);
     let Some(&(newest, _)) = mons.last() else {
         let waits = older(facts, cluster.metadata.creation_timestamp, STANDING);
         return Ok(Answered::judged(waits.then(|| none_made(facts, cluster, wanted)).into_iter().collect()));
@@ -63,25 +61,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(slow.then(|| finding(facts, cluster, &mons, wanted, widest)).into_iter().collect()))
 }
 
-fn born(deployment: &Deployment) -> Option<(Timestamp, &str)> {
-    let id = deployment.metadata.name.strip_prefix(PREFIX).filter(|id| !id.contains('-'))?;
-    Some((deployment.metadata.creation_timestamp?, id))
-}
-
 fn none_made(facts: &Facts<'_>, cluster: &CephCluster, wanted: usize) -> Finding {
-    let Meta { namespace: ns, name, creation_timestamp: since, .. } = &cluster.metadata;
+    let since = cluster.metadata.creation_timestamp;
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let age = since.map(|since| ago(facts, since)).unwrap_or_default();
     let summary = say!("the operator has made none of the {} monitors in {}, and nothing after them", wanted, age);
-    let remedy = Remedy::guided(say!(
-        "repair what the operator stops at, by its log and the conditions of the CephCluster; it then goes on by itself"
-    ))
-    .command(format!("kubectl -n {ns} describe cephcluster {name}"));
-    Finding::warning(object.clone(), summary, remedy).since(*since).evidence([Evidence::field(
-        &object,
-        "Deployments app=rook-ceph-mon",
-        "none",
-    )])
+    let remedy = Remedy::advice(say!("repair what the operator stops at; it then goes on by itself"));
+    let evidence = Evidence::field(&object, "Deployments app=rook-ceph-mon", "none");
+    Finding::warning(object, summary, remedy).since(since).evidence([evidence])
 }
 
 fn finding(
@@ -102,8 +89,9 @@ fn finding(
     };
     let summary =
         say!("{} of {} monitors of a new cluster came up ({}), and nothing after them", mons.len(), wanted, apart);
-    let remedy = Remedy::advice(say!("check the network between operator and monitors (routes and gateway of the storage network's NAD, pod network, NetworkPolicies): the operator gets no answer from any monitor; more time does not help"))
-        .command(format!("kubectl -n {ns} get deploy -l app=rook-ceph-mon --sort-by=.metadata.creationTimestamp"));
+    let remedy = Remedy::advice(say!(
+        "check the network between operator and monitors (routes and gateway of the storage network's NAD, pod network, NetworkPolicies): the operator gets no answer from any monitor; more time does not help"
+    ));
     let made = |&(at, id): &(Timestamp, &str)| {
         Evidence::field(&super::deployment(ns, id), "metadata.creationTimestamp", at).at(Some(at))
     };

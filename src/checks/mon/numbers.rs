@@ -1,8 +1,7 @@
 //! The number by which Rook names its next monitor, against the monitors that there are.
 
-use super::{ENDPOINTS, PREFIX, daemon};
+use super::{PREFIX, daemon, rewrite};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::opr::OPERATOR;
 use crate::facts::{Facts, Gap, Settled};
 use crate::objects::kube::ConfigMap;
 use crate::say;
@@ -34,17 +33,12 @@ pub(super) fn too_low(
             say!("maxMonId is {}, but mon.{} is number {}: the next failover takes a name in use", max, id, highest)
         }
     };
-    let (ns, operator) = (&object.namespace, &facts.cluster()?.operator_ns);
-    let scale = |replicas: u8| format!("kubectl -n {operator} scale deployment {OPERATOR} --replicas={replicas}");
-    let patch = format!("{{\"data\":{{\"maxMonId\":\"{highest}\"}}}}");
     let remedy = Remedy::proved(say!(
         "scale the operator to 0, as it writes its own number back, and then set maxMonId from {} to {}; the monitors that run are not touched",
         max,
         highest
-    ))
-    .command(scale(0))
-    .command(format!("kubectl -n {ns} patch configmap {ENDPOINTS} --type merge -p '{patch}'"))
-    .command(scale(1));
+    ));
+    let remedy = rewrite(facts.cluster()?, "maxMonId", &highest.to_string()).into_iter().fold(remedy, Remedy::command);
     // The monitor that it tries to make: further evidence only.
     let canary = |next: &str| format!("{PREFIX}{next}-canary-");
     let pods = facts.mon_pods().settled()?.unwrap_or_default();
@@ -54,7 +48,7 @@ pub(super) fn too_low(
         .detail("maxMonId")
         .at(next.filter(|_| canary.is_some()).map(daemon))
         .evidence([Evidence::field(object, "data.maxMonId", max), Evidence::field(object, "data.data", ids.join(", "))])
-        .evidence(canary.map(|row| Evidence::pod_row(row, ns)));
+        .evidence(canary.map(|row| Evidence::pod_row(row, &object.namespace)));
     Ok(Some(finding))
 }
 

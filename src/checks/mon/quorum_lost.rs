@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use super::{EXTERNAL, Lost, Quorum, assigned_nodes, daemon, list, majority, mons, quorum};
+use super::{Lost, Quorum, assigned_nodes, daemon, list, majority, mons, node_of, own, quorum};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::facts::{Facts, Gap};
@@ -38,9 +38,7 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable(EXTERNAL));
-    }
+    own(facts)?;
     match quorum(facts)? {
         Quorum::Holds { .. } => Ok(Answered::passed()),
         Quorum::Lost(lost) => Ok(Answered::judged(vec![finding(facts, &lost)?])),
@@ -51,13 +49,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn finding(facts: &Facts<'_>, lost: &Lost<'_>) -> Result<Finding, Gap> {
     let cluster = facts.cluster()?;
     let (pods, assigned) = (mons(facts)?, assigned_nodes(facts)?);
-    let node_of = |id: &str| {
-        let seen = pods.iter().find(|mon| mon.id == id).and_then(|mon| mon.node);
-        seen.or_else(|| assigned.get(id).map(String::as_str))
-    };
-    let nodes: Vec<(&str, &str)> = lost.missing.iter().filter_map(|id| Some((*id, node_of(id)?))).collect();
+
+    let nodes: Vec<(&str, &str)> =
+        lost.missing.iter().filter_map(|id| Some((*id, node_of(id, &pods, &assigned)?))).collect();
     let needed = majority(lost.map.len());
-    let states = lost.answered.iter().map(|status| format!("mon.{} {}", status.name, status.state)).collect::<Vec<_>>();
+
     let missing = match lost.missing.as_slice() {
         [] => say!("none"),
         missing => say!("{}", list(missing.iter().copied())),
@@ -66,13 +62,13 @@ fn finding(facts: &Facts<'_>, lost: &Lost<'_>) -> Result<Finding, Gap> {
         "no quorum: {} of {} monitors answer ({}), {} are needed; missing: {}",
         lost.answered.len(),
         lost.map.len(),
-        states.join(", "),
+        lost.states(),
         needed,
         missing
     );
     let sockets = lost.answered.iter().map(|status| Evidence::socket(&format!("mon.{}", status.name), state(status)));
     let unheard = pods.iter().filter(|mon| lost.missing.contains(&mon.id));
-    Ok(Finding::critical(ObjectRef::cluster(cluster), summary, remedy(&cluster.ns, lost, &nodes))
+    Ok(Finding::critical(ObjectRef::cluster(cluster), summary, remedy(lost, &nodes))
         .at(lost.map.iter().map(|id| daemon(id)).chain(nodes.iter().map(|(_, node)| Place::node(*node))))
         .evidence(sockets)
         .evidence(unheard.map(|mon| Evidence::pod_row(mon.pod, &cluster.ns)))
@@ -85,8 +81,7 @@ fn state(status: &MonStatus) -> String {
 }
 
 /// A monitor on a node out of reach is not proved dead; that must be told before anything that destroys.
-fn remedy(ns: &str, lost: &Lost<'_>, nodes: &[(&str, &str)]) -> Remedy {
-    let pods = format!("kubectl -n {ns} get pods -l app=rook-ceph-mon -o wide");
+fn remedy(lost: &Lost<'_>, nodes: &[(&str, &str)]) -> Remedy {
     let needed = majority(lost.map.len());
     let far: Vec<&str> = nodes.iter().map(|(_, node)| *node).filter(|node| lost.gone.contains(node)).collect();
     if far.is_empty() {
@@ -94,8 +89,11 @@ fn remedy(ns: &str, lost: &Lost<'_>, nodes: &[(&str, &str)]) -> Remedy {
             [] => say!("the network between the monitors"),
             missing => say!("{}", list(missing.iter().copied())),
         };
-        return Remedy::guided(say!("bring {} back and look again in two minutes: as soon as {} monitors reach each other the quorum forms by itself, then mgr, OSDs, PGs, MDS and consumers follow; no monitor is lost, so do not restore the quorum by hand, delete a monitor or change the monmap", whom, needed))
-            .command(pods);
+        return Remedy::advice(say!(
+            "bring {} back and look again in two minutes: as soon as {} monitors reach each other the quorum forms by itself, then mgr, OSDs, PGs, MDS and consumers follow; no monitor is lost, so do not restore the quorum by hand, delete a monitor or change the monmap",
+            whom,
+            needed
+        ));
     }
     let names = far.iter().copied().collect::<BTreeSet<_>>().into_iter().collect::<Vec<_>>().join(" ");
     let serving = if far.len() >= needed {
@@ -104,7 +102,12 @@ fn remedy(ns: &str, lost: &Lost<'_>, nodes: &[(&str, &str)]) -> Remedy {
         say!("monitors out of reach are not proved dead")
     };
     let survivor = lost.answered.first().map_or("", |status| status.name.as_str());
-    Remedy::guided(say!("first bring {} back (power, console): the monitors return with their disks and nothing is lost; {}. Only if that is impossible for good: check that {} is powered off and never let it boot again with its old data directory, back up mon.{}'s data directory, and only then run `kubectl rook-ceph mons restore-quorum {}`, which destroys what the other monitors hold. Never do both", names, serving, names, survivor, survivor))
-        .command(format!("kubectl get node {names} -o wide"))
-        .command(pods)
+    Remedy::advice(say!(
+        "first bring {} back (power, console): the monitors return with their disks and nothing is lost; {}. Only if that is impossible for good: check that {} is powered off and never let it boot again with its old data directory, back up mon.{}'s data directory, and only then run `kubectl rook-ceph mons restore-quorum {}`, which destroys what the other monitors hold. Never do both",
+        names,
+        serving,
+        names,
+        survivor,
+        survivor
+    ))
 }
