@@ -72,9 +72,13 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     let opened = facts.each(rows.iter().copied(), |facts, row| facts.pod(ns, &row.name))?;
     // The Deployment itself says that no pod is ready; what could not be opened only explains less.
     let ended = |pod: &Pod| Some(status_evidence(pod, pod.statuses().find(|it| it.terminated().is_some())?));
-    let ends = opened.seen.iter().filter_map(|(_, pod)| ended(pod));
-    let remedy =
-        or_advice(Remedy::open(say!("repair what keeps its pod from being Ready; running drivers continue to work")));
+    let ends: Vec<Evidence> = opened.seen.iter().filter_map(|(_, pod)| ended(pod)).collect();
+    let remedy = if ends.iter().any(|end| end.excerpt.contains("OOMKilled")) {
+        Remedy::proved(say!("raise the memory limit of container manager: it is killed at its limit again and again"))
+            .command(format!("kubectl -n {ns} set resources deployment {MANAGER} -c manager --limits=memory=512Mi"))
+    } else {
+        or_advice(Remedy::open(say!("repair what keeps its pod from being Ready; running drivers continue to work")))
+    };
     let summary = say!(
         "the ceph-csi-operator has no Ready pod for more than {} minutes: changes to drivers and monitors do not reach CSI",
         PATIENCE.as_mins()

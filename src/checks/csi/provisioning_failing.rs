@@ -7,6 +7,7 @@ use super::{
 };
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::refusal::refusal;
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, both};
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::say;
@@ -78,7 +79,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let is_for_rights = || group.iter().flat_map(|it| failures(it.events)).any(|it| it.message.contains("ret=-1,"));
         let finding = match cause {
             Some(Cause::Denied) if is_for_rights() => pool_tags::explain(facts, group, finding)?,
-            _ => finding,
+            _ => refused(facts, driver, group, finding)?,
         };
         let classes: Vec<&str> = group.iter().map(|waiting| waiting.class.metadata.name.as_str()).collect();
         let finding = match cause {
@@ -141,6 +142,15 @@ fn finding(
         .since(group.iter().filter_map(|waiting| waiting.claim.metadata.creation_timestamp).min())
         .lacks(cause.and_then(Cause::lacks));
     Some(finding.evidence(group.iter().take(4).map(|waiting| evidence(waiting, cause))))
+}
+
+/// Says which right the provisioner lacks, and how it gets it, if that is the cause.
+fn refused(facts: &Facts<'_>, driver: &str, group: &[Waiting<'_>], finding: Finding) -> Result<Finding, Gap> {
+    let newest = group.iter().flat_map(|waiting| failures(waiting.events)).max_by_key(|event| event.last_seen());
+    let Some(refusal) = newest.and_then(|event| refusal(&event.message)) else { return Ok(finding) };
+    let summary = say!("claims of {} cannot be provisioned: {}", driver, refusal.words());
+    let remedy = refusal.remedy(facts)?;
+    Ok(Finding { summary, remedy, ..finding })
 }
 
 /// The event that tells the cause; else the one that says whom the claim waits for; else its phase.

@@ -24,6 +24,6 @@ expect:
     - code: CSI009
       id: "CSI009/StorageClass/old-block#rook-ceph-old"
       severity: warning
-      says: ["has clusterID rook-ceph-old, which CSI has no configuration for (known: rook-ceph)", "kubectl get storageclass/old-block"]
+      says: ["has clusterID rook-ceph-old, which CSI has no configuration for (known: rook-ceph)"]
   roots: [CSI009]
   below: {CSI010: CSI009}

@@ -41,5 +41,5 @@ add:
 expect:
   finds:
     - {code: CSI016, id: "CSI016/StorageClass/block-misspelt#replicpool", severity: warning, says: ["to use replicapool: kubectl patch storageclass block-misspelt", "names the pool replicpool, which does not exist in Ceph", "replicapool"]}
-    - {code: CSI016, id: "CSI016/StorageClass/files-soon#soon", severity: warning, says: ["status and events of CephFilesystem rook-ceph/soon", "Failure"]}
+    - {code: CSI016, id: "CSI016/StorageClass/files-soon#soon", severity: warning, says: ["what CephFilesystem rook-ceph/soon asks for", "Failure"]}
   below: {CSI010: CSI016}

@@ -1,0 +1,27 @@
+about: the operator's ConfigMap pins an image of csi-snapshotter that lacks an argument; the key is named and taken out
+base: healthy-classic-podnet
+happens:
+- crash: {pod: csi-rbdplugin-provisioner-ch4gqqtvgl-fnt9x, container: csi-snapshotter, since: 1h 32m 20s, exit: 2, restarts: 21}
+- crash: {pod: csi-rbdplugin-provisioner-ch4gqqtvgl-kqbbw, container: csi-snapshotter, since: 1h 32m 20s, exit: 2, restarts: 21}
+patch:
+  - path: namespaces/rook-ceph/apps/deployments.yaml
+    name: csi-rbdplugin-provisioner
+    merge: {status: {readyReplicas: 0, availableReplicas: 0, unavailableReplicas: 2}}
+  - path: namespaces/rook-ceph/core/configmaps.yaml
+    name: rook-ceph-operator-config
+    merge: {data: {ROOK_CSI_SNAPSHOTTER_IMAGE: "registry.k8s.io/sig-storage/csi-snapshotter:v7.0.1"}}
+write:
+  namespaces/rook-ceph/pods/csi-rbdplugin-provisioner-ch4gqqtvgl-fnt9x/csi-snapshotter/csi-snapshotter/logs/current.log: |
+    2024-07-09T07:49:59.900Z flag provided but not defined: -retry-limit
+    2024-07-09T07:49:59.901Z Usage of /csi-snapshotter:
+  namespaces/rook-ceph/pods/csi-rbdplugin-provisioner-ch4gqqtvgl-kqbbw/csi-snapshotter/csi-snapshotter/logs/current.log: |
+    2024-07-09T07:49:59.900Z flag provided but not defined: -retry-limit
+    2024-07-09T07:49:59.901Z Usage of /csi-snapshotter:
+expect:
+  finds:
+    - code: CSI015
+      id: CSI015/Deployment/rook-ceph/csi-rbdplugin-provisioner#csi-snapshotter
+      severity: critical
+      says: [does not know its argument --retry-limit, "flag provided but not defined: -retry-limit", '"ROOK_CSI_SNAPSHOTTER_IMAGE":null']
+  roots: [CSI015]
+  below: {CSI002: CSI015}
