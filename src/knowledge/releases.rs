@@ -124,6 +124,10 @@ fn condition(text: &str) -> Result<(Product, Relation, Version), String> {
         "=" | "==" => Relation::Equal,
         _ => return Err(wrong()),
     };
+    // A second bound without its comma would be lost.
+    if rest[signs..].contains(['<', '>', '=']) {
+        return Err(wrong());
+    }
     let product = Product::named(name.trim()).ok_or_else(|| format!("{name:?} is no product"))?;
     Ok((product, relation, version(&rest[signs..]).ok_or_else(wrong)?))
 }
@@ -159,5 +163,6 @@ mod tests {
         assert_eq!(range.hold(&Versions::new()), None);
         assert_eq!(Releases::default().hold(&Versions::new()), Some(true));
         assert!(Releases::read("ceph 20").is_err() && Releases::read("cef >=1").is_err());
+        assert!(Releases::read("rook >=1.13.0 <1.13.3").is_err());
     }
 }
