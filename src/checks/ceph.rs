@@ -47,7 +47,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::{SignedDuration, Timestamp};
 
 use super::osd::osd_slow_ops;
-use crate::check::{Place, Severity, Text};
+use crate::check::{Evidence, Finding, FixKind, ObjectRef, Place, Remedy, Severity, Text};
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why};
 use crate::objects::ceph::{Health, HealthCheck, Pool, Status};
 use crate::objects::rook::CephCluster;
@@ -106,6 +106,62 @@ pub(crate) fn toned(check: &HealthCheck, severity: Severity) -> Severity {
     if check.muted { Severity::Info } else { severity }
 }
 
+/// The same for several codes.
+pub(crate) fn worst(codes: &[(&str, &HealthCheck)], severity: Severity) -> Severity {
+    codes.iter().map(|(_, check)| toned(check, severity)).max().unwrap_or(severity)
+}
+
+/// What Ceph says of these codes: the summary of each, and the first details.
+pub(crate) fn quoted_codes(codes: &[(&str, &HealthCheck)]) -> Vec<Evidence> {
+    let summaries = codes
+        .iter()
+        .map(|(code, check)| format!("[{}] {code}: {}", check.severity, check.summary.message.trim_end_matches('.')));
+    let details = codes.iter().flat_map(|(_, check)| check.details()).take(4).map(|detail| detail.trim().to_owned());
+    summaries.chain(details).map(|line| Evidence::ceph("health detail", line)).collect()
+}
+
+/// A finding about the whole cluster that quotes these codes.
+fn of_codes(
+    cluster: &Cluster,
+    severity: Severity,
+    codes: &[(&str, &HealthCheck)],
+    summary: Text,
+    remedy: Remedy,
+) -> Finding {
+    Finding::new(worst(codes, severity), ObjectRef::cluster(cluster), summary, remedy).evidence(quoted_codes(codes))
+}
+
+/// `2.1f` of `pg 2.1f is active+clean+inconsistent, acting [0,5,4]`
+fn pg_of(detail: &str) -> Option<&str> {
+    let id = detail.strip_prefix("pg ")?.split_whitespace().next()?;
+    id.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'.').then_some(id)
+}
+
+/// The OSDs at the end of such a line, the primary first.
+pub(crate) fn acting(detail: &str) -> impl Iterator<Item = i64> {
+    let (_, osds) = detail.rsplit_once("acting [").unwrap_or_default();
+    osds.split([',', ']']).filter_map(|id| id.trim().parse().ok())
+}
+
+/// How many placement groups are in each state.
+fn pg_states(status: &Status) -> Evidence {
+    let states = status.pgmap.pgs_by_state.iter().map(|state| format!("{} {}", state.count, state.state_name));
+    Evidence::ceph("status", states.collect::<Vec<_>>().join(", "))
+}
+
+/// For what only explains a finding: none where it cannot be read, or may not be asked.
+pub(crate) fn offered<T>(fact: Result<T, Gap>) -> Result<Option<T>, Gap> {
+    match fact.settled() {
+        Err(Gap::NotOffered(_)) => Ok(None),
+        read => Ok(read?.ok()),
+    }
+}
+
+/// A remedy for which the objects at hand give no command is advice.
+pub(crate) fn or_advice(remedy: Remedy) -> Remedy {
+    if remedy.commands.is_empty() { Remedy { fix: FixKind::Advice, ..remedy } } else { remedy }
+}
+
 /// The daemons that a text of a health code names: `osd.3`, `mon.a`.
 pub(crate) fn daemons(text: &str) -> impl Iterator<Item = (&str, &str)> {
     let words = text.split(|c: char| c.is_whitespace() || ",[]()'".contains(c));
@@ -148,6 +204,11 @@ fn tool_command(cluster: &Cluster, words: &str) -> String {
 /// A command that merges these fields into the specification of the CephCluster.
 pub(crate) fn patch_cluster(cluster: &Cluster, spec: &str) -> String {
     format!(r#"kubectl -n {} patch cephcluster {} --type merge -p '{{"spec":{{{spec}}}}}'"#, cluster.ns, cluster.name)
+}
+
+/// For a change of the CephCluster that only a person can write.
+pub(crate) fn edit_cluster(cluster: &Cluster) -> String {
+    format!("kubectl -n {} edit cephcluster {}", cluster.ns, cluster.name)
 }
 
 /// A cluster this young is still being made.
@@ -249,6 +310,13 @@ mod tests {
         ] {
             assert_eq!(owner(code), None, "{code}");
         }
+    }
+
+    #[test]
+    fn groups_are_named_as_a_command_takes_them() {
+        let detail = "pg 1.1d is active+clean+inconsistent, acting [0,5,4], 2 unfound";
+        assert_eq!((pg_of(detail), acting(detail).collect()), (Some("1.1d"), vec![0, 5, 4]));
+        assert_eq!([pg_of("pg 1;reboot is active"), pg_of("2 scrub errors")], [None; 2]);
     }
 
     #[test]

@@ -44,12 +44,13 @@ mod volume_keys;
 mod wrong_address;
 mod wrong_weight;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::check::{ObjectRef, Place, Remedy};
+use crate::check::{Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::ceph_command;
-use crate::facts::tables::PodRow;
+use crate::facts::tables::{DeploymentRow, PodRow};
 use crate::facts::{Cluster, Facts, Gap, Settled, kinds};
+use crate::objects::kube::Pod;
 use crate::objects::multus::selections;
 
 /// The pods of one OSD: usually one; while a node is lost, the old one and its replacement.
@@ -71,11 +72,16 @@ impl<'r> OsdPods<'r> {
     }
 }
 
+/// The OSD that a pod runs.
+pub(crate) fn id_of(row: &PodRow) -> Option<i64> {
+    row.daemon_id("rook-ceph-osd-")?.parse().ok()
+}
+
 /// OSD pods by OSD.
 pub(crate) fn by_osd(rows: &[PodRow]) -> BTreeMap<i64, OsdPods<'_>> {
     let mut osds: BTreeMap<i64, OsdPods<'_>> = BTreeMap::new();
     for row in rows {
-        let Some(id) = row.daemon_id("rook-ceph-osd-").and_then(|id| id.parse().ok()) else { continue };
+        let Some(id) = id_of(row) else { continue };
         osds.entry(id).or_insert_with(|| OsdPods { id, rows: Vec::new() }).rows.push(row);
     }
     osds
@@ -99,6 +105,43 @@ pub(crate) fn crush_name(node: &str) -> String {
 /// The OSD that a Deployment of this name runs.
 pub(crate) fn osd_of_deployment(name: &str) -> Option<i64> {
     name.strip_prefix("rook-ceph-osd-")?.parse().ok()
+}
+
+/// The OSDs that have a Deployment.
+fn deployed(rows: &[DeploymentRow]) -> BTreeSet<i64> {
+    rows.iter().filter_map(|row| osd_of_deployment(&row.name)).collect()
+}
+
+/// A variable that Rook gives the pod of an OSD.
+fn env_of<'p>(pod: &'p Pod, name: &str) -> Option<&'p str> {
+    let mut all = pod.spec.containers.iter().flat_map(|container| &container.env);
+    all.find(|env| env.name == name).map(|env| env.value.as_str())
+}
+
+/// A finding about these OSDs and their Deployments; about the cluster where none is known.
+fn of_osds(
+    cluster: &Cluster,
+    severity: Severity,
+    osds: impl IntoIterator<Item = i64>,
+    summary: Text,
+    remedy: Remedy,
+) -> Finding {
+    let osds: Vec<i64> = osds.into_iter().collect();
+    let mut objects = osds.iter().map(|osd| deployment(&cluster.ns, *osd));
+    let first = objects.next().unwrap_or_else(|| ObjectRef::cluster(cluster));
+    Finding::new(severity, first, summary, remedy).also(objects).at(osds.iter().map(|osd| Place::daemon("osd", osd)))
+}
+
+/// The command that restarts these OSDs at once.
+fn restart_osds(cluster: &Cluster, osds: impl IntoIterator<Item = i64>) -> String {
+    let names: Vec<String> = osds.into_iter().map(|osd| deployment(&cluster.ns, osd).name).collect();
+    format!("kubectl -n {} rollout restart deployment {}", cluster.ns, names.join(" "))
+}
+
+/// Adds commands of which each takes an OSD away or moves data: only the first may run now.
+fn one_by_one(remedy: Remedy, mut commands: impl Iterator<Item = String>) -> Remedy {
+    let remedy = commands.next().into_iter().fold(remedy, Remedy::command);
+    commands.fold(remedy, |remedy, command| remedy.later("when all PGs are active+clean again", &command))
 }
 
 /// The storage networks of these roles (`public`, `cluster`), where the provider is Multus.

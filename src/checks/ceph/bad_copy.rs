@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use super::{acting, pg_of};
 use crate::check::Evidence;
+use crate::checks::osd::id_of;
 use crate::facts::{Facts, Gap, LogLine, Settled};
 
 /// The OSD whose copies alone are bad, and the lines that say so.
@@ -19,14 +21,10 @@ const GROUPS: usize = 3;
 
 /// `details` are the lines of health detail: `pg 2.1f is active+clean+inconsistent, acting [0,5,4]`.
 pub(super) fn bad_copy(facts: &Facts<'_>, details: &[&str]) -> Result<Option<BadCopy>, Gap> {
-    let primaries = details.iter().filter_map(|detail| {
-        let group = detail.strip_prefix("pg ")?.split_whitespace().next()?;
-        let primary = detail.rsplit_once("acting [")?.1.split([',', ']']).next()?;
-        Some((group, primary))
-    });
+    let primaries = details.iter().filter_map(|detail| Some((pg_of(detail)?, acting(detail).next()?)));
     let Ok(rows) = facts.osd_pods().settled()? else { return Ok(None) };
     let with_pod = primaries.take(GROUPS).filter_map(|(group, primary)| {
-        let row = rows.iter().find(|row| row.daemon_id("rook-ceph-osd-") == Some(primary) && !row.is_replaced())?;
+        let row = rows.iter().find(|row| id_of(row) == Some(primary) && !row.is_replaced())?;
         Some((group, row))
     });
     let logs = facts.each(with_pod, |facts, (_, row)| facts.log(&row.ns, &row.name, "osd"))?;

@@ -1,5 +1,6 @@
 use std::collections::BTreeMap;
 
+use super::or_advice;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::csi::{class_objects, is_young, name_some};
@@ -65,7 +66,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (config, log) = both(config, operator_log(facts).settled())?;
     let answers = config.unwrap_or_default().map(|config| answers_to(config, ns));
     let log = log.unwrap_or_default();
-    let mut groups: BTreeMap<(&str, String), (Text, Vec<Waiting<'_>>)> = BTreeMap::new();
+    let mut groups: BTreeMap<(&str, String), (Text, Remedy, Vec<Waiting<'_>>)> = BTreeMap::new();
     for claim in pending {
         let name = claim.spec.storage_class_name.as_str();
         let class = classes.iter().find(|class| class.metadata.name == name);
@@ -75,11 +76,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let store = class.and_then(|class| class.parameters.get("objectStoreName"));
         let store = store.and_then(|store| stores.iter().find(|it| it.metadata.name == *store));
         let waiting = Waiting { claim, class, store, said: log.and_then(|(pod, log)| said(claim, pod, log)) };
-        let why = why(&waiting, answers.as_deref());
-        groups.entry((name, why.english())).or_insert_with(|| (why, Vec::new())).1.push(waiting);
+        let (why, cure) = judged(&waiting, answers.as_deref(), stores);
+        groups.entry((name, why.english())).or_insert_with(|| (why, or_advice(cure), Vec::new())).2.push(waiting);
     }
-    let cure = |group: &[Waiting<'_>]| group.first().map(|waiting| cure(waiting, answers.as_deref(), stores));
-    let findings = groups.values().filter_map(|(why, group)| finding(home, why, cure(group)?, group));
+    let findings = groups.into_values().filter_map(|(why, cure, group)| finding(&why, cure, &group));
     Ok(Answered::judged(findings.collect()))
 }
 
@@ -108,96 +108,80 @@ fn said<'l>(claim: &BucketClaim, pod: &'l PodRow, log: &'l Log) -> Option<(&'l P
     Some((pod, log.last(&format!("error syncing '{}/{}'", claim.metadata.namespace, claim.metadata.name))?))
 }
 
-fn why(waiting: &Waiting<'_>, answers: Option<&str>) -> Text {
-    let name = &waiting.claim.spec.storage_class_name;
-    let Some(class) = waiting.class else { return say!("there is no StorageClass {}", name) };
-    let store = class.parameters.get("objectStoreName").map_or("", String::as_str);
-    // A class with an endpoint needs no CephObjectStore.
-    if waiting.store.is_none() && !class.parameters.contains_key("endpoint") {
-        return say!("StorageClass {} names the CephObjectStore {}, which does not exist", name, format!("{store:?}"));
-    }
-    if let Some(answers) = answers.filter(|answers| *answers != class.provisioner) {
-        return say!("the operator serves {}, but StorageClass {} names {}", answers, name, class.provisioner);
-    }
-    match (waiting.said, waiting.store) {
-        (Some((_, line)), _) => {
-            say!("{}", innermost(line.text.trim_end_matches(", requeuing")))
-        }
-        (None, Some(store)) if store.status.phase != "Ready" => {
-            say!("CephObjectStore {} is {}, not Ready", store.metadata.name, format!("{:?}", store.status.phase))
-        }
-        _ => say!("the operator reports no error about it"),
-    }
-}
-
-/// What gives the claim its bucket, as far as the objects tell.
-fn cure(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) -> Remedy {
+/// Why the claim waits, and what gives it its bucket, as far as the objects tell.
+fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) -> (Text, Remedy) {
     let name = &waiting.claim.spec.storage_class_name;
     let stores = stores.iter().take(3).map(|store| &store.metadata);
     let Some(class) = waiting.class else {
         let remedy = Remedy::proved(say!("create StorageClass {}, or recreate the OBC with one that exists", name));
-        let Some(provisioner) = answers else { return remedy };
-        return stores.fold(remedy, |remedy, store| {
+        let remedy = stores.filter(|_| answers.is_some()).fold(remedy, |remedy, store| {
             let class = serde_json::json!({
                 "apiVersion": "storage.k8s.io/v1",
                 "kind": "StorageClass",
                 "metadata": {"name": name},
-                "provisioner": provisioner,
+                "provisioner": answers,
                 "reclaimPolicy": "Retain",
                 "parameters": {"objectStoreName": store.name, "objectStoreNamespace": store.namespace},
             });
             let create = format!("echo {} | kubectl create -f -", quoted(&class.to_string()));
             remedy.later(&format!("for buckets in {}", store.name), &create)
         });
+        return (say!("there is no StorageClass {}", name), remedy);
     };
     let recreate = |field: &str, value: &str| {
         let change = quoted(&format!("{field} = {}", serde_json::Value::from(value)));
         format!("kubectl get storageclass {} -o json | jq {change} | kubectl replace --force -f -", quoted(name))
     };
-    let store = class.parameters.get("objectStoreName").map_or("", String::as_str);
+    // A class with an endpoint needs no CephObjectStore.
     if waiting.store.is_none() && !class.parameters.contains_key("endpoint") {
-        let remedy = Remedy::proved(say!(
+        let store = format!("{:?}", class.parameters.get("objectStoreName").map_or("", String::as_str));
+        let remedy = say!(
             "make the CephObjectStore {}, or recreate StorageClass {} with the name of one that exists",
-            format!("{store:?}"),
+            store,
             name
-        ));
-        return stores.fold(remedy, |remedy, store| {
+        );
+        let remedy = stores.fold(Remedy::proved(remedy), |remedy, store| {
             remedy
                 .later(&format!("for buckets in {}", store.name), &recreate(".parameters.objectStoreName", &store.name))
         });
+        return (say!("StorageClass {} names the CephObjectStore {}, which does not exist", name, store), remedy);
     }
-    match answers.filter(|answers| *answers != class.provisioner) {
-        Some(answers) => Remedy::proved(say!(
+    if let Some(answers) = answers.filter(|answers| *answers != class.provisioner) {
+        let remedy = Remedy::proved(say!(
             "recreate StorageClass {} with provisioner {} (this field cannot be changed), then recreate the waiting OBCs",
             name,
             answers
         ))
-        .later("unless another operator serves this class", &recreate(".provisioner", answers)),
-        None => Remedy::open(say!("remove the cause; the operator tries again by itself")),
+        .later("unless another operator serves this class", &recreate(".provisioner", answers));
+        return (
+            say!("the operator serves {}, but StorageClass {} names {}", answers, name, class.provisioner),
+            remedy,
+        );
     }
+    let why = match (waiting.said, waiting.store) {
+        (Some((_, line)), _) => say!("{}", innermost(line.text.trim_end_matches(", requeuing"))),
+        (None, Some(store)) if store.status.phase != "Ready" => {
+            say!("CephObjectStore {} is {}, not Ready", store.metadata.name, format!("{:?}", store.status.phase))
+        }
+        _ => say!("the operator reports no error about it"),
+    };
+    (why, Remedy::open(say!("remove the cause; the operator tries again by itself")))
 }
 
-fn finding(home: &str, why: &Text, cure: Remedy, group: &[Waiting<'_>]) -> Option<Finding> {
+fn finding(why: &Text, remedy: Remedy, group: &[Waiting<'_>]) -> Option<Finding> {
     let objects: Vec<ObjectRef> = group.iter().map(|it| ObjectRef::of::<BucketClaim>(&it.claim.metadata)).collect();
-    let (first, rest) = objects.split_first()?;
+    let ((first, rest), Waiting { claim, class, .. }) = objects.split_first().zip(group.first())?;
     let summary = say!("{} gets no bucket: {}", name_some(&objects, 0), why);
-    let (ns, name, class) = (&first.namespace, &first.name, &group.first()?.claim.spec.storage_class_name);
-    let remedy = cure
-        .command(format!("kubectl -n {ns} describe obc {name}"))
-        .command(format!("kubectl get storageclass {} -o yaml", quoted(class)))
-        .command(format!("kubectl -n {home} logs deploy/{OPERATOR} --tail=2000 | grep 'error syncing'"));
-    let phase = &group.first()?.claim.status.phase;
-    let phase = if phase.is_empty() { "none: nobody works on it" } else { phase };
+    let phase = if claim.status.phase.is_empty() { "none: nobody works on it" } else { &claim.status.phase };
     let said = group.iter().find_map(|it| it.said);
-    let stores = group.iter().filter_map(|it| Some(ObjectRef::of::<ObjectStore>(&it.store?.metadata))).take(1);
-    let asks = group.first()?.class.map(|class| {
-        Evidence::field(&ObjectRef::of::<StorageClass>(&class.metadata), "provisioner", &class.provisioner)
-    });
+    let store = group.iter().find_map(|it| Some(ObjectRef::of::<ObjectStore>(&it.store?.metadata)));
+    let asks =
+        class.map(|it| Evidence::field(&ObjectRef::of::<StorageClass>(&it.metadata), "provisioner", &it.provisioner));
     Some(
         Finding::warning(first.clone(), summary, remedy)
             .also(rest.iter().cloned())
             .also(class_objects(group.iter().filter_map(|it| it.class)))
-            .also(stores)
+            .also(store)
             .since(group.iter().filter_map(|it| it.claim.metadata.creation_timestamp).min())
             .evidence([Evidence::field(first, "status.phase", phase)])
             .evidence(asks)

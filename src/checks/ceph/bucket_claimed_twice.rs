@@ -2,10 +2,11 @@ use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 
+use super::offered;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::opr::{OPERATOR, older, operator_log};
-use crate::facts::{Facts, Gap, LogLine, Select};
+use crate::facts::{Facts, Gap, LogLine, Select, kinds};
 use crate::objects::object_bucket::BucketClaim;
 use crate::say;
 
@@ -58,12 +59,18 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         };
         let loser = claims.iter().position(is_named)?;
         let evidence = Evidence::log(&pod.ns, &pod.name, OPERATOR, line);
-        Some(finding(bucket, claims[loser], claims[(loser + 1) % claims.len()], evidence))
+        Some(finding(facts, bucket, claims[loser], claims[(loser + 1) % claims.len()], evidence))
     });
-    Ok(Answered::judged(findings.collect()))
+    Ok(Answered::judged(findings.collect::<Result<_, Gap>>()?))
 }
 
-fn finding(bucket: &str, loser: &BucketClaim, owner: &BucketClaim, refusal: Evidence) -> Finding {
+fn finding(
+    facts: &Facts<'_>,
+    bucket: &str,
+    loser: &BucketClaim,
+    owner: &BucketClaim,
+    refusal: Evidence,
+) -> Result<Finding, Gap> {
     let objects = [loser, owner].map(|claim| ObjectRef::of::<BucketClaim>(&claim.metadata));
     let [refused, other] = &objects;
     let summary = say!("{} is refused: its bucket {} already belongs to {}", refused, bucket, other);
@@ -73,13 +80,19 @@ fn finding(bucket: &str, loser: &BucketClaim, owner: &BucketClaim, refusal: Evid
         ns,
         name
     ))
-    .command(format!("kubectl get storageclass {} -o jsonpath='{{.reclaimPolicy}}'", loser.spec.storage_class_name))
     .command(format!("kubectl -n {ns} get obc {name} -o yaml > {name}.backup.yaml"));
+    let class = ObjectRef::new(kinds::STORAGE_CLASS, "", &loser.spec.storage_class_name);
+    let policy = offered(facts.whole(kinds::STORAGE_CLASS, "", &class.name))?
+        .flatten()
+        .and_then(|it| it["reclaimPolicy"].as_str());
+    let delete = format!("kubectl -n {ns} delete obc {name}");
+    let remedy = if policy == Some("Retain") { remedy.later("if nobody needs it", &delete) } else { remedy };
     let names = objects.iter().map(|object| Evidence::field(object, "spec.bucketName", bucket));
     let bucket_object =
         ObjectRef { kind: "ObjectbucketClaim".into(), name: loser.spec.object_bucket_name.clone(), ..refused.clone() };
-    Finding::warning(refused.clone(), summary, remedy)
-        .also([other.clone(), bucket_object])
+    let finding = Finding::warning(refused.clone(), summary, remedy).also([other.clone(), bucket_object]);
+    Ok(finding
         .evidence([refusal])
         .evidence(names)
+        .evidence(policy.map(|it| Evidence::field(&class, "reclaimPolicy", it))))
 }

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use super::edit_cluster;
 use crate::check::{Remedy, Text};
+use crate::facts::Cluster;
 use crate::lang::listed;
 use crate::objects::ceph::{OsdTree, Pool};
-use crate::objects::kube::Meta;
 use crate::objects::rook::CephCluster;
 use crate::say;
 
@@ -16,6 +17,7 @@ pub(super) fn buckets<'t>(tree: &'t OsdTree, osds: &[i64], domain: &str) -> BTre
 
 /// Where that is what a pool suffers from: what is wrong, and how the OSDs are spread if device sets made them.
 pub(super) fn crowded(
+    cluster: &Cluster,
     pool: &Pool,
     tree: &OsdTree,
     osds: &[i64],
@@ -39,9 +41,7 @@ pub(super) fn crowded(
             "spread the OSDs over the nodes: in the CephCluster give the placement and preparePlacement of device set {} a required podAntiAffinity or a topologySpreadConstraint (whenUnsatisfiable: DoNotSchedule) on kubernetes.io/hostname. Existing OSDs do not move: remove them one by one, each with its PVC, and the operator recreates them elsewhere. For a test, failureDomain osd in the resource that owns the pool is enough",
             listed(sets.iter().map(|set| set.name.as_str()))
         ))
+        .command(edit_cluster(cluster))
     });
-    let edit = |remedy: Remedy, meta: &Meta| {
-        remedy.command(format!("kubectl -n {} edit cephcluster {}", meta.namespace, meta.name))
-    };
-    Some((summary, spread.zip(object).map(|(remedy, object)| edit(remedy, &object.metadata))))
+    Some((summary, spread))
 }

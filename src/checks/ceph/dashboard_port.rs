@@ -1,7 +1,7 @@
 use super::{ceph_command, dashboard_services};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::opr::OPERATOR;
+use crate::checks::opr;
 use crate::facts::{Facts, Gap, Select};
 use crate::objects::kube::{Pod, Service};
 use crate::say;
@@ -68,8 +68,8 @@ fn wrong_port(facts: &Facts<'_>, service: &Service) -> Result<Option<Finding>, G
     let remedy = Remedy::proved(say!(
         "restart the operator: it sets port and ssl of the dashboard in the mgr as spec.dashboard of the CephCluster says. Or set ssl by hand, then switch the module off and on"
     ))
-    .command(format!("kubectl -n {} rollout restart deployment {OPERATOR}", cluster.operator_ns))
-    .command(ceph_command(cluster, &format!("config set mgr mgr/dashboard/ssl {ssl}")));
+    .command(opr::restart(&cluster.operator_ns))
+    .later("or by hand", &ceph_command(cluster, &format!("config set mgr mgr/dashboard/ssl {ssl}")));
     let evidence = [
         Evidence::ceph("status", format!("mgrmap.services.dashboard: {url}")),
         Evidence::field(&object, "spec.ports", asked),

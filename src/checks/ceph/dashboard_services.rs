@@ -12,11 +12,9 @@ const METRICS: u16 = 9283;
 
 /// Metrics are served by every mgr.
 pub(super) fn is_for_mgr(service: &Service) -> bool {
-    let is_for_metrics = service
-        .spec
-        .ports
-        .iter()
-        .any(|it| it.port == METRICS || it.target_port == METRICS || it.target_port == "http-metrics");
+    let mut ports = service.spec.ports.iter();
+    let is_for_metrics =
+        ports.any(|it| it.port == METRICS || it.target_port == METRICS || it.target_port == "http-metrics");
     service.spec.selector.get("app").is_some_and(|app| app == APP) && !is_for_metrics
 }
 
@@ -47,17 +45,15 @@ pub(super) fn finding(service: &Service, model: &Service, pods: &[Pod]) -> Optio
             name
         ),
     };
+    let patch = serde_json::json!([{"op": "replace", "path": "/spec/selector", "value": model.spec.selector}]);
     let remedy = Remedy::proved(say!(
         "Use the selector of Service {}, which finds the active mgr. Since Rook 1.12 this is the label mgr_role=active, which follows a failover; before, it is the mgr's name in ceph_daemon_id",
         &model.metadata.name
     ))
     .command(format!(
         "kubectl -n {} patch service {name} --type json -p {}",
-        service.metadata.namespace,
-        quoted(&format!(
-            r#"[{{"op":"replace","path":"/spec/selector","value":{}}}]"#,
-            serde_json::json!(model.spec.selector)
-        ))
+        object.namespace,
+        quoted(&patch.to_string())
     ));
     let evidence = Evidence::field(&object, "spec.selector", listed(selector));
     Some(Finding::warning(object, summary, remedy).detail("selector").evidence([evidence]))

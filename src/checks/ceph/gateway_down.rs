@@ -1,11 +1,11 @@
 use jiff::SignedDuration;
 
-use super::serving::{Serving, lettered, serving};
-use super::{is_being_made, toned};
+use super::serving::{Serving, lettered, serving, without_pod};
+use super::{is_being_made, of_codes};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::opr::{older, operator_object};
-use crate::facts::{Cluster, Facts, Gap, Select, Settled, both, kinds};
+use crate::facts::{Cluster, Facts, Gap, Select, Settled, both, kinds, known};
 use crate::objects::ceph::HealthCheck;
 use crate::objects::rook::Nfs;
 use crate::say;
@@ -28,7 +28,7 @@ check! {
     /// `deploy/rook-ceph.nvmeof.csi.ceph.com-ctrlplugin`.
     ///
     /// # Fix
-    /// Bring the pods back: their events and logs name what is missing.
+    /// Bring the pods back, by the reason that the finding quotes from their events and logs.
     ///
     /// # References
     /// Rook: CRDs/ceph-nfs-crd ("server.active"), Storage-Configuration/NVMe-oF. Ceph: health codes NVMEOF_*.
@@ -56,17 +56,18 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             findings.push(absent(facts, server)?);
         }
     }
-    let nfs = nfs.iter().filter(|(_, servers)| !servers.down.is_empty());
-    findings.extend(nfs.map(|(name, servers)| down(ObjectRef::new(kinds::NFS, &cluster.ns, name), servers)));
-    let nvmeof: Vec<_> = nvmeof.iter().filter(|(_, gateways)| !gateways.down.is_empty()).collect();
-    findings.extend(nvmeof.iter().map(|(name, gateways)| down(nvmeof_gateway(&cluster.ns, name), gateways)));
-    match health {
-        Ok(health) if nvmeof.is_empty() => {
-            findings.extend(health.checks.get(CODE).map(|check| told_by_ceph(cluster, check)));
-        }
-        Ok(_) => {}
-        Err(unknown) => blind.push(unknown),
+    findings
+        .extend(nfs.iter().filter_map(|(name, servers)| down(ObjectRef::new(kinds::NFS, &cluster.ns, name), servers)));
+    // The CephNVMeOFGateway of Rook 1.19 and later, which only its pods show.
+    let gateway =
+        |name| ObjectRef { kind: "CephNVMeOFGateway".into(), ..ObjectRef::new(kinds::NFS, &cluster.ns, name) };
+    let mut gateways: Vec<Finding> = nvmeof.iter().filter_map(|(name, pods)| down(gateway(name), pods)).collect();
+    if let Some(check) = known(health, &mut blind).and_then(|health| health.checks.get(CODE))
+        && gateways.is_empty()
+    {
+        gateways.push(told_by_ceph(cluster, check));
     }
+    findings.extend(gateways);
     Ok(Answered::judged(findings).blind(blind))
 }
 
@@ -77,66 +78,30 @@ fn is_wanted(facts: &Facts<'_>, server: &Nfs) -> bool {
     spec.server.active > 0 && is_made && metadata.deletion_timestamp.is_none()
 }
 
-/// The CephNVMeOFGateway of Rook 1.19 and later, which only its pods show.
-fn nvmeof_gateway(ns: &str, name: &str) -> ObjectRef {
-    ObjectRef {
-        api_version: "ceph.rook.io/v1".into(),
-        kind: "CephNVMeOFGateway".into(),
-        namespace: ns.into(),
-        name: name.into(),
-        stable: None,
-    }
-}
-
-fn down(object: ObjectRef, service: &Serving<'_>) -> Finding {
-    let (ns, how) = (object.namespace.clone(), service.how());
-    let (name, pods) = (&object.name, service.pods);
-    let (severity, summary) = match (service.well, object.kind == "CephNFS") {
-        (0, true) => (Severity::Critical, say!("NFS server {} does not serve: {}", name, how)),
-        (0, false) => (Severity::Critical, say!("NVMe-oF gateway {} does not serve: {}", name, how)),
-        (well, true) => (Severity::Warning, say!("NFS server {} serves with {} of {} pods: {}", name, well, pods, how)),
-        (well, false) => {
-            (Severity::Warning, say!("NVMe-oF gateway {} serves with {} of {} pods: {}", name, well, pods, how))
-        }
+fn down(object: ObjectRef, service: &Serving<'_>) -> Option<Finding> {
+    let name = &object.name;
+    let who = if object.kind == "CephNFS" { say!("NFS server {}", name) } else { say!("NVMe-oF gateway {}", name) };
+    let (severity, summary) = match service.well {
+        0 => (Severity::Critical, say!("{} does not serve: {}", who, service.how())),
+        well => (Severity::Warning, say!("{} serves with {} of {} pods: {}", who, well, service.pods, service.how())),
     };
-    let remedy = Remedy::guided(say!("bring the pods back: their events and logs name what is missing"));
-    let remedy = match service.down.first() {
-        Some((row, _)) => remedy
-            .command(format!("kubectl -n {ns} describe pod {}", row.name))
-            .command(format!("kubectl -n {ns} logs {} --all-containers --tail=50", row.name)),
-        None => remedy,
-    };
-    Finding::new(severity, object, summary, remedy)
-        .also(service.objects())
-        .at(service.places())
-        .since(service.down.iter().filter_map(|(_, pod)| pod.unready_since()).min())
-        .evidence(service.evidence())
+    service.finding(severity, Some(object), summary)
 }
 
 fn absent(facts: &Facts<'_>, server: &Nfs) -> Result<Finding, Gap> {
     let object = ObjectRef::of::<Nfs>(&server.metadata);
     let (ns, name) = (&object.namespace, &object.name);
     let deployment = format!("rook-ceph-nfs-{name}-a");
-    let summary = say!("NFS server {} does not serve: it has no pod", name);
-    let remedy =
-        Remedy::guided(say!("see whether its Deployment is scaled to 0, and what the operator says of the CephNFS"))
-            .command(format!("kubectl -n {ns} get deployment {deployment}"))
-            .later("if it is scaled to 0", &format!("kubectl -n {ns} scale deployment {deployment} --replicas=1"))
-            .command(format!("kubectl -n {ns} describe cephnfs {name}"));
+    let (remedy, replicas) = without_pod(facts, ns, &deployment)?;
     let count = Evidence::field(&object, "pods app=rook-ceph-nfs", format!("none of {}", server.spec.server.active));
-    Ok(Finding::critical(object.clone(), summary, remedy)
+    Ok(Finding::critical(object.clone(), say!("NFS server {} does not serve: it has no pod", name), remedy)
         .also([ObjectRef::new(kinds::DEPLOYMENT, ns, &deployment), operator_object(facts)?])
-        .evidence([count]))
+        .evidence([count].into_iter().chain(replicas)))
 }
 
 /// Ceph misses a gateway whose pod is well, or gone.
 fn told_by_ceph(cluster: &Cluster, check: &HealthCheck) -> Finding {
-    let message = check.summary.message.trim_end_matches('.');
-    let summary = say!("NVMe-oF gateway down for Ceph: {}", message);
-    let remedy = Remedy::open(say!("see whether the gateway's pod runs, and what its log says"))
-        .command(format!("kubectl -n {} get pods -l app=rook-ceph-nvmeof -o wide", cluster.ns));
-    Finding::new(toned(check, Severity::Warning), ObjectRef::cluster(cluster), summary, remedy)
-        .detail(CODE)
-        .evidence([Evidence::ceph("health detail", format!("[{}] {CODE}: {message}", check.severity))])
-        .evidence(check.details().take(5).map(|detail| Evidence::ceph("health detail", detail)))
+    let summary = say!("NVMe-oF gateway down for Ceph: {}", check.summary.message.trim_end_matches('.'));
+    let remedy = Remedy::advice(say!("restart the gateway that Ceph names, or make it again if its pod is gone"));
+    of_codes(cluster, Severity::Warning, &[(CODE, check)], summary, remedy).detail(CODE)
 }

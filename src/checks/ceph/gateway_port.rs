@@ -23,7 +23,7 @@ fn taker<'s>(facts: &Facts<'s>, pod: &Pod, port: u16) -> Result<Option<&'s Pod>,
 
 /// The port that the kubelet asks at and the gateway does not listen at, and one at which it does.
 fn missed(pod: &Pod) -> Option<(u64, u64)> {
-    let container = pod.spec.containers.iter().find(|it| it.name == "rgw")?;
+    let container = pod.container("rgw")?;
     let listens: Vec<u64> = container
         .flag("--rgw-frontends")?
         .split_whitespace()
@@ -39,6 +39,12 @@ fn missed(pod: &Pod) -> Option<(u64, u64)> {
 /// Names the wrong port, or the other pod, if that is why the gateway is not ready.
 pub(super) fn explain(facts: &Facts<'_>, store: &ObjectStore, pod: &Pod, finding: Finding) -> Result<Finding, Gap> {
     let Gateway { port, secure_port, .. } = store.spec.gateway;
+    let set = |field: &str, port: u64| {
+        let (ns, name) = (&store.metadata.namespace, &store.metadata.name);
+        format!(
+            r#"kubectl -n {ns} patch cephobjectstore {name} --type merge -p '{{"spec":{{"gateway":{{"{field}":{port}}}}}}}'"#
+        )
+    };
     if let Some((asked, listens)) = missed(pod) {
         let summary = say!(
             "{}: probes and Service use port {}, but the gateway listens on port {}",
@@ -46,11 +52,11 @@ pub(super) fn explain(facts: &Facts<'_>, store: &ObjectStore, pod: &Pod, finding
             asked,
             listens
         );
-        let patch = format!(r#"{{"spec":{{"gateway":{{"port":{listens}}}}}}}"#);
+
         let remedy = Remedy::proved(say!(
             "set spec.gateway.port of the CephObjectStore to the port on which the gateway listens: it then becomes Ready. Clients that name the port need the new one. A newer Rook patch release may repair the mismatch"
         ))
-        .command(format!("kubectl -n {} patch cephobjectstore {} --type merge -p '{patch}'", store.metadata.namespace, store.metadata.name));
+        .command(set("port", listens));
         let told =
             Evidence::field(&ObjectRef::pod(pod), "probes and --rgw-frontends", format!("{asked}, port={listens}"));
         return Ok(Finding { summary, remedy, ..finding }.evidence([told]));
@@ -59,21 +65,24 @@ pub(super) fn explain(facts: &Facts<'_>, store: &ObjectStore, pod: &Pod, finding
         return Ok(finding);
     }
     let mut found = None;
-    for port in [port, secure_port].into_iter().filter(|port| *port != 0) {
-        found = found.or(taker(facts, pod, port)?.map(|other| (port, ObjectRef::pod(other))));
+    for (field, port, usual) in
+        [("port", port, 8080), ("securePort", secure_port, 8443)].into_iter().filter(|it| it.1 != 0)
+    {
+        let free = if port == usual { usual + 1 } else { usual };
+        found = found.or(taker(facts, pod, port)?.map(|other| (field, port, free, ObjectRef::pod(other))));
     }
-    let Some((port, other)) = found else { return Ok(finding) };
+    let Some((field, port, free, other)) = found else { return Ok(finding) };
     let summary = say!(
         "{}: the gateway is on the host network, where {} already has port {}, so others answer in its place",
         finding.summary,
         other,
         port
     );
-    let patch = r#"{"spec":{"gateway":{"port":8080}}}"#;
     let remedy = Remedy::proved(say!(
-        "give the gateway another port (spec.gateway.port of the CephObjectStore), one that is free on its nodes, or take it off the host network; clients that name the port must follow"
+        "give the gateway another port (spec.gateway.{} of the CephObjectStore), one that is free on its nodes, or take it off the host network; clients that name the port must follow",
+        field
     ))
-    .command(format!("kubectl -n {} patch cephobjectstore {} --type merge -p '{patch}'", store.metadata.namespace, store.metadata.name));
+    .command(set(field, free.into()));
     let taken = Evidence::field(&other, "spec.containers[].ports", format!("port {port} on {}", pod.spec.node_name));
     Ok(Finding { summary, remedy, ..finding }.evidence([taken]))
 }

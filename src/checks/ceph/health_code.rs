@@ -1,6 +1,6 @@
 use jiff::{SignedDuration, Timestamp};
 
-use super::{ceph_command, daemons, owner, trimming, tuned};
+use super::{daemons, owner, trimming, tuned};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::known::{cure_by, named_by};
@@ -111,8 +111,7 @@ fn finding(
             }
             cure_by(&known.cure, &known.run, &words)
         }
-        None => Remedy::advice(say!("see what Ceph's documentation says about {}", code))
-            .command(ceph_command(cluster, "health detail")),
+        None => Remedy::advice(say!("see what Ceph's documentation says about {}", code)),
     };
     let texts = || check.details().chain([message]);
     let state = if code.starts_with("MDS_") { State::MdsKeepsUp } else { State::Clean };

@@ -1,10 +1,10 @@
-use super::{ceph_command, patch_cluster, raised, toned};
+use super::{ceph_command, of_codes, offered, or_advice, patch_cluster, raised};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
+use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::checks::csi::{Version, rook_version};
 use crate::checks::img::running;
 use crate::checks::opr::minor;
-use crate::facts::{Cluster, Facts, Gap, Settled};
+use crate::facts::{Cluster, Facts, Gap};
 use crate::lang::{Listed, clauses};
 use crate::objects::ceph::{Health, HealthCheck};
 use crate::objects::rook::CephCluster;
@@ -76,9 +76,9 @@ fn ciphers(facts: &Facts<'_>, cluster: &Cluster, health: &Health) -> Result<Opti
         "AUTH_INSECURE_CLIENT_KEY_TYPE" => renew_clients(facts, cluster, &codes)?,
         _ => Remedy::proved(say!("now: restrict the allowed ciphers, as no key of the old type is left")),
     };
-    let remedy = remedy.command(ceph_command(cluster, "health detail"));
+
     let summary = say!("keys or tickets use the old cipher aes, without any outage: {}", told(&codes));
-    Ok(Some(finding(cluster, "aes", summary, remedy, &codes)))
+    Ok(Some(of_codes(cluster, Severity::Warning, &codes, summary, or_advice(remedy)).detail("aes")))
 }
 
 /// The daemons' keys come first. Rook does it, if it is new enough.
@@ -97,12 +97,10 @@ fn rotate(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) 
             held.fold(remedy, |remedy, (code, _)| remedy.command(ceph_command(cluster, &mute_for_upgrade(code))))
         );
     }
-    if let Some(version) = rook_version(facts)?.filter(|version| !knows_the_cipher(*version)) {
-        let (major, minor, patch) = version;
-        let running = format!("{major}.{minor}.{patch}");
+    if let Some((major, minor, patch)) = rook_version(facts)?.filter(|version| !knows_the_cipher(*version)) {
         return Ok(Remedy::proved(say!(
             "now: bring Rook {} to 1.19.10, 1.20.6 or later, which can rotate the keys of the daemons to the new cipher",
-            running
+            format!("{major}.{minor}.{patch}")
         )));
     }
     let next = next_generation(object);
@@ -118,10 +116,7 @@ fn rotate(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) 
 /// What a kernel cannot read must not be given to CSI: mounts would fail.
 fn renew_clients(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) -> Result<Remedy, Gap> {
     // The kernels only decide what the remedy says.
-    let nodes = match facts.nodes().settled()? {
-        Ok(nodes) => nodes,
-        Err(_unreadable) => &[],
-    };
+    let nodes = offered(facts.nodes())?.unwrap_or_default();
     let old = nodes.iter().find(|node| minor(&node.kernel).is_some_and(|kernel| kernel < KERNEL));
     let Some(node) = old else {
         return Ok(Remedy::proved(say!(
@@ -159,30 +154,20 @@ fn global_id(cluster: &Cluster, health: &Health) -> Option<Finding> {
     let codes = raised(health, GLOBAL_ID);
     let (first, _) = codes.first()?;
     let remedy = if *first == "AUTH_INSECURE_GLOBAL_ID_RECLAIM" {
-        Remedy::proved(say!("upgrade the clients that are named (kernel, librbd, ceph-fuse), and forbid the old way only when none is left"))
-            .command(ceph_command(cluster, "health detail"))
+        Remedy::proved(say!(
+            "upgrade the clients that are named (kernel, librbd, ceph-fuse), and forbid the old way only when none is left"
+        ))
     } else {
         Remedy::proved(say!("forbid the old way: no connected client needs it. A client that is offline now and has a Ceph library from before April 2021 could not reconnect: upgrade it, or set the option back to true until then. Kernel clients never needed the old way"))
-            .command(ceph_command(cluster, "health detail"))
+
             .command(ceph_command(cluster, "config set mon auth_allow_insecure_global_id_reclaim false"))
     };
     let summary = say!("clients may reclaim their id in an insecure way: {}", told(&codes));
-    Some(finding(cluster, "global-id", summary, remedy, &codes))
+    Some(of_codes(cluster, Severity::Warning, &codes, summary, or_advice(remedy)).detail("global-id"))
 }
 
 fn told(codes: &[(&str, &HealthCheck)]) -> Listed {
     clauses(codes.iter().map(|(_, check)| &check.summary.message))
-}
-
-fn finding(cluster: &Cluster, detail: &str, summary: Text, remedy: Remedy, codes: &[(&str, &HealthCheck)]) -> Finding {
-    let severity = codes.iter().map(|(_, check)| toned(check, Severity::Warning)).max().unwrap_or(Severity::Warning);
-    let details = codes.iter().flat_map(|(_, check)| check.details()).take(4);
-    Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
-        .detail(detail)
-        .evidence(codes.iter().map(|(code, check)| {
-            Evidence::ceph("health detail", format!("[{}] {code}: {}", check.severity, check.summary.message))
-        }))
-        .evidence(details.map(|detail| Evidence::ceph("health detail", detail)))
 }
 
 #[cfg(test)]

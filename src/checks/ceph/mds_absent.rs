@@ -33,16 +33,15 @@ pub(super) fn findings(
     // One that Ceph has was made, and lost its MDS.
     let Some(dump) = known(facts.fs_dump().settled()?, blind) else { return Ok(Vec::new()) };
     let is_known = |fs: &Filesystem| dump.filesystems.iter().any(|entry| entry.mdsmap.fs_name == fs.metadata.name);
-    let absent: Vec<&Filesystem> = absent.into_iter().filter(|fs| !is_known(fs)).collect();
     let operator = operator_object(facts)?;
-    Ok(absent.into_iter().map(|fs| finding(fs, operator.clone())).collect())
+    Ok(absent.into_iter().filter(|fs| !is_known(fs)).map(|fs| finding(fs, operator.clone())).collect())
 }
 
 fn finding(fs: &Filesystem, operator: ObjectRef) -> Finding {
     let object = ObjectRef::of::<Filesystem>(&fs.metadata);
-    let (ns, name) = (&object.namespace, &object.name);
-    let remedy = Remedy::open(say!("repair what the operator says of the filesystem; it then makes the MDS by itself"))
-        .command(format!("kubectl -n {ns} describe cephfilesystem {name}"));
+    let name = &object.name;
+    let remedy =
+        Remedy::advice(say!("repair what the operator says of the filesystem; it then makes the MDS by itself"));
     let count = Evidence::field(&object, "pods app=rook-ceph-mds", "none");
     Finding::critical(object.clone(), say!("filesystem {} was never made: it has no MDS pod", name), remedy)
         .denies(State::Backend)

@@ -2,11 +2,9 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::mds_absent;
-use super::mds_standby::refused;
+use super::mds_standby::{refused, restart};
 use super::mds_trouble::{NO_STANDBY, Trouble, by_pods, join_unnamed, laggy, raised};
-use super::mds_unowned;
-use super::{ceph_command, toned};
+use super::{ceph_command, mds_absent, mds_unowned, or_advice, toned};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both, kinds, known};
@@ -80,13 +78,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let alone = without_standby(filesystems);
     let findings = troubles.iter().map(|(fs, trouble)| {
         let found = finding(cluster, fs, trouble, dump, by_ceph, filesystems);
-        let found = match refused(cluster, fs, dump, object).filter(|_| trouble.pods.is_empty()) {
-            Some(refused) => {
-                Finding { summary: say!("{}; {}", found.summary, refused.why), remedy: refused.remedy, ..found }
-                    .evidence([refused.evidence])
-            }
-            None => found,
-        };
+        let found = if trouble.pods.is_empty() { refused(cluster, fs, dump, object, found) } else { found };
         let found = match resources.and_then(|resources| mds_unowned::entry(fs, dump, resources, pods)) {
             Some(entry) if !cluster.external => mds_unowned::explain(facts, entry, found)?,
             _ => found,
@@ -147,9 +139,8 @@ fn finding(
     let list = daemons.iter().map(|id| format!("mds.{id}")).collect::<Vec<_>>().join(", ");
     let whose = if fs.is_empty() { say!("CephFS") } else { say!("filesystem {}", fs) };
     let worst = trouble.codes.first().filter(|(code, ..)| trouble.laggy.is_empty() || *code == "MDS_ALL_DOWN");
-    let failed = dump.into_iter().flat_map(|dump| &dump.filesystems).any(|entry| {
-        entry.mdsmap.fs_name == fs && entry.mdsmap.flags_state.get("joinable") == Some(&Value::Bool(false))
-    });
+    let map = dump.and_then(|dump| dump.filesystems.iter().map(|entry| &entry.mdsmap).find(|map| map.fs_name == fs));
+    let failed = map.is_some_and(|map| map.flags_state.get("joinable") == Some(&Value::Bool(false)));
     let summary = match worst {
         Some((_, _, message)) if failed => say!("{}: {}; a command took it down (not joinable)", whose, message),
         Some((_, _, message)) => say!("{}: {}", whose, message),
@@ -159,45 +150,28 @@ fn finding(
         None if by_ceph => say!("{}: not Ready: {}, though Ceph reports no fault", whose, list),
         None => say!("{}: not Ready: {}", whose, list),
     };
-    let remedy = match trouble.pods.first() {
-        Some(row) => Remedy::guided(say!("bring the MDS pods back: their events and logs say what is missing"))
-            .command(format!("kubectl -n {ns} describe pod {}", row.name)),
-        None if failed => Remedy::proved(say!("let the MDS join again once the work is over"))
-            .command(ceph_command(cluster, &format!("fs set {} joinable true", quoted(fs)))),
-        None => trouble
-            .laggy
-            .iter()
-            .filter_map(|laggy| super::daemons(laggy).next())
-            .fold(
-                Remedy::guided(say!("see which rank has no MDS, and the log of the MDS that held it")),
-                |remedy, (_, mds)| {
-                    let restart = format!(
-                        "kubectl -n {ns} rollout restart deployment {}",
-                        quoted(&format!("rook-ceph-mds-{mds}"))
-                    );
-                    remedy.later("if it hangs, and does not replay its journal", &restart)
-                },
-            )
-            .command(ceph_command(cluster, "fs dump"))
-            .command(format!("kubectl -n {ns} get pods -l app=rook-ceph-mds -o wide")),
+    let remedy = if !trouble.pods.is_empty() {
+        Remedy::advice(say!("repair what keeps the pods from being Ready; they then serve again by themselves"))
+    } else if failed {
+        Remedy::proved(say!("let the MDS join again once the work is over"))
+            .command(ceph_command(cluster, &format!("fs set {} joinable true", quoted(fs))))
+    } else {
+        let laggy = trouble.laggy.iter().filter_map(|laggy| super::daemons(laggy).next()).filter(|_| !cluster.external);
+        let remedy = Remedy::guided(say!("give each rank an MDS that answers, and the filesystem a standby"));
+        or_advice(laggy.fold(remedy, |remedy, (_, mds)| {
+            remedy.later("if it hangs, and does not replay its journal", &restart(ns, mds))
+        }))
     };
-    let ranks = dump.into_iter().flat_map(|dump| dump.filesystems.iter()).filter(|entry| entry.mdsmap.fs_name == fs);
-    let ranks = ranks.map(|entry| {
-        let map = &entry.mdsmap;
-        let info = map.info.values().map(|mds| format!(", {} rank {} {}", mds.name, mds.rank, mds.state));
-        let text = format!(
-            "{fs}: {} of {} ranks up, failed {:?}, damaged {:?}",
-            map.up.len(),
-            map.max_mds,
-            map.failed,
-            map.damaged
-        );
-        Evidence::ceph("fs dump", format!("{text}{}", info.collect::<String>()))
+    let ranks = map.map(|map| {
+        let info: String =
+            map.info.values().map(|mds| format!(", {} rank {} {}", mds.name, mds.rank, mds.state)).collect();
+        let (up, all, failed, damaged) = (map.up.len(), map.max_mds, &map.failed, &map.damaged);
+        Evidence::ceph("fs dump", format!("{fs}: {up} of {all} ranks up, failed {failed:?}, damaged {damaged:?}{info}"))
     });
     let finding = Finding::new(severity(trouble, by_ceph), object, summary, remedy)
         .at(daemons.iter().map(|id| Place::daemon("mds", id)))
         .at(trouble.laggy.iter().filter_map(|mds| Some(Place::Daemon(mds.split(' ').next()?.to_owned()))))
-        .at(trouble.pods.iter().filter(|row| !row.node.is_empty()).map(|row| Place::node(&row.node)))
+        .at(trouble.pods.iter().map(|row| Place::node(&row.node)))
         .evidence(
             trouble.codes.iter().map(|(code, _, text)| Evidence::ceph("health detail", format!("{code}: {text}"))),
         )

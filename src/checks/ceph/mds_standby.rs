@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::{ceph_command, patch_cluster};
-use crate::check::{Evidence, Remedy, Text};
+use super::{ceph_command, or_advice, patch_cluster};
+use crate::check::{Evidence, Finding, Remedy, Text};
 use crate::checks::img::{running, tag};
 use crate::facts::Cluster;
 use crate::lang::listed;
@@ -14,33 +14,33 @@ use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::shell::quoted;
 
-/// Why no standby becomes active, and what helps.
-pub(super) struct Refused {
-    pub why: Text,
-    pub remedy: Remedy,
-    pub evidence: Evidence,
-}
-
-/// None where an MDS is active, none waits, or Ceph says itself what is wrong: a rank is damaged, or the filesystem was
-/// failed by a command.
+/// Tells why no standby becomes active. Not where an MDS is active, none waits, or Ceph says itself what is wrong: a rank is
+/// damaged, or the filesystem was failed by a command.
 pub(super) fn refused(
     cluster: &Cluster,
     fs: &str,
     dump: Option<&FsDump>,
     object: Option<&CephCluster>,
-) -> Option<Refused> {
-    let dump = dump?;
-    let entry = dump.filesystems.iter().find(|entry| entry.mdsmap.fs_name == fs)?;
+    finding: Finding,
+) -> Finding {
+    let entry = dump.and_then(|dump| dump.filesystems.iter().find(|entry| entry.mdsmap.fs_name == fs));
+    let Some((FsDump { standbys, .. }, entry)) = dump.zip(entry) else { return finding };
     let map = &entry.mdsmap;
     let is_joinable = map.flags_state.get("joinable") != Some(&Value::Bool(false));
-    if dump.standbys.is_empty() || !map.up.is_empty() || !map.damaged.is_empty() || !is_joinable {
-        return None;
+    if standbys.is_empty() || !map.up.is_empty() || !map.damaged.is_empty() || !is_joinable {
+        return finding;
     }
-    let names = listed(dump.standbys.iter().map(|mds| format!("mds.{}", mds.name)));
-    let (why, remedy) = reason(cluster, entry, &dump.standbys, object);
-    let why = say!("{} are standby, but Ceph makes none of them active: {}", names, why);
-    let told = dump.standbys.iter().map(|mds| format!("{} {}", mds.name, mds.state)).collect::<Vec<_>>().join(", ");
-    Some(Refused { why, remedy, evidence: Evidence::ceph("fs dump", format!("standbys: {told}")) })
+    let names = listed(standbys.iter().map(|mds| format!("mds.{}", mds.name)));
+    let (why, remedy) = reason(cluster, entry, standbys, object);
+    let summary =
+        say!("{}; {}", finding.summary, say!("{} are standby, but Ceph makes none of them active: {}", names, why));
+    let told = standbys.iter().map(|mds| format!("{} {}", mds.name, mds.state)).collect::<Vec<_>>().join(", ");
+    Finding { summary, remedy, ..finding }.evidence([Evidence::ceph("fs dump", format!("standbys: {told}"))])
+}
+
+/// The command that restarts an MDS.
+pub(super) fn restart(ns: &str, mds: &str) -> String {
+    format!("kubectl -n {ns} rollout restart deployment {}", quoted(&format!("rook-ceph-mds-{mds}")))
 }
 
 fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&CephCluster>) -> (Text, Remedy) {
@@ -55,10 +55,7 @@ fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&
         let remedy = Remedy::proved(say!(
             "run the MDS with the Ceph release that served the filesystem before, or a later one: set spec.cephVersion.image of the CephCluster"
         ));
-        return (
-            why,
-            remedy.later("with the image of before", &image("<image>")).command(ceph_command(cluster, "versions")),
-        );
+        return (why, remedy.later("with the image of before", &image("<image>")));
     }
     if map.ranks.is_empty() && object.is_some_and(has_no_mds_for_new) {
         let why = say!("Ceph 16.2.6 finds every MDS incompatible with a filesystem that is new");
@@ -69,11 +66,9 @@ fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&
     }
     if refuses_others && standbys.iter().all(foreign) {
         let why = say!("they belong to another filesystem (mds_join_fs), and this one refuses them");
-        let remedy = Remedy::proved(say!("let the filesystem take any standby again, or start MDS pods of its own"));
-        return (
-            why,
-            remedy.command(ceph_command(cluster, &format!("fs set {fs} refuse_standby_for_another_fs false"))),
-        );
+        let remedy = Remedy::proved(say!("let the filesystem take any standby again, or start MDS pods of its own"))
+            .command(ceph_command(cluster, &format!("fs set {fs} refuse_standby_for_another_fs false")));
+        return (why, remedy);
     }
     let newer = standbys.iter().map(|mds| missing(&mds.compat.incompat, &map.compat.incompat)).min_by_key(Vec::len);
     if let Some(features) = newer.filter(|features| !features.is_empty()) {
@@ -85,21 +80,16 @@ fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&
         .command(ceph_command(cluster, &format!("fs set {fs} max_mds 1")));
         return (why, remedy);
     }
-    let why = say!("fs dump does not say why");
     // More MDS pods would wait like these.
-    let remedy = Remedy::proved(say!("restart one of these MDS pods, and read what the leading monitor logs about it"))
-        .command(ceph_command(cluster, "fs dump"))
-        .command(format!("kubectl -n {} get pods -l app=rook-ceph-mds -o wide", cluster.ns));
-    (why, remedy)
+    let remedy = Remedy::proved(say!("restart one of these MDS, so that the monitors judge it anew"));
+    let first = standbys.iter().take(1).filter(|_| !cluster.external).map(|mds| restart(&cluster.ns, &mds.name));
+    (say!("fs dump does not say why"), or_advice(first.fold(remedy, Remedy::command)))
 }
 
 /// The features of one set that the other lacks.
 fn missing(wanted: &BTreeMap<String, String>, there: &BTreeMap<String, String>) -> Vec<String> {
-    wanted
-        .iter()
-        .filter(|(id, _)| !there.is_empty() && !there.contains_key(*id))
-        .map(|(_, name)| name.clone())
-        .collect()
+    let lacking = wanted.iter().filter(|(id, _)| !there.is_empty() && !there.contains_key(*id));
+    lacking.map(|(_, name)| name.clone()).collect()
 }
 
 /// Of 16.2.6 the first image; the later ones of that release have a date in their tag.

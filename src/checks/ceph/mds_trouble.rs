@@ -2,9 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use super::serving::lettered;
 use crate::facts::tables::PodRow;
 use crate::objects::ceph::{Health, HealthCheck, Status};
 use crate::objects::rook::Filesystem;
+
+const PREFIX: &str = "rook-ceph-mds-";
 
 /// Fewer MDS wait than Ceph wants, which is one unless it is told otherwise.
 pub(super) const NO_STANDBY: &str = "MDS_INSUFFICIENT_STANDBY";
@@ -26,16 +29,15 @@ pub(super) struct Trouble<'s> {
 
 /// The filesystems of which MDS pods are not well.
 pub(super) fn by_pods<'s>(pods: &'s [PodRow], filesystems: &'s [Filesystem]) -> BTreeMap<String, Trouble<'s>> {
-    let mut troubles = BTreeMap::new();
-    for (fs, rows) in by_filesystem(pods, filesystems) {
-        let serves = |daemon: &str| rows.iter().any(|(id, row)| *id == daemon && row.is_well());
-        let lost: Vec<_> = rows.iter().filter(|(id, _)| !serves(id)).map(|(_, row)| *row).collect();
-        if !lost.is_empty() {
-            let serves = rows.iter().any(|(_, row)| row.is_well());
-            troubles.insert(fs.to_owned(), Trouble { pods: lost, serves, ..Trouble::default() });
-        }
-    }
-    troubles
+    let troubles = filesystems.iter().filter_map(|fs| {
+        let own = || pods.iter().filter(|row| lettered(row, PREFIX) == Some(&fs.metadata.name));
+        let is_served =
+            |lost: &PodRow| own().any(|row| row.is_well() && row.daemon_id(PREFIX) == lost.daemon_id(PREFIX));
+        let pods: Vec<&PodRow> = own().filter(|row| !is_served(row)).collect();
+        let trouble = Trouble { pods, serves: own().any(PodRow::is_well), ..Trouble::default() };
+        (!trouble.pods.is_empty()).then(|| (fs.metadata.name.clone(), trouble))
+    });
+    troubles.collect()
 }
 
 /// The ranks whose MDS is not heard, with the id of their filesystem. Without a standby no code tells of them.
@@ -55,38 +57,19 @@ pub(super) fn join_unnamed(troubles: &mut BTreeMap<String, Trouble<'_>>) {
     }
 }
 
-/// MDS pods by the CephFilesystem they serve, with the daemon's id (`myfs-a`).
-fn by_filesystem<'s>(
-    pods: &'s [PodRow],
-    filesystems: &'s [Filesystem],
-) -> BTreeMap<&'s str, Vec<(&'s str, &'s PodRow)>> {
-    let mut found: BTreeMap<&str, Vec<_>> = BTreeMap::new();
-    for row in pods {
-        let Some(id) = row.daemon_id("rook-ceph-mds-") else { continue };
-        let Some((name, _)) = id.rsplit_once('-') else { continue };
-        if let Some(fs) = filesystems.iter().find(|fs| fs.metadata.name == name) {
-            found.entry(&fs.metadata.name).or_default().push((id, row));
-        }
-    }
-    found
-}
-
 /// The raised codes, each by the filesystem that its detail names; none named is an empty name.
 pub(super) fn raised(health: &Health) -> Vec<(String, (&'static str, &HealthCheck, String))> {
     let mut found = Vec::new();
-    for code in CODES {
-        let Some(check) = health.checks.get(*code) else { continue };
+    for (code, check) in super::raised(health, CODES) {
         let named = check.details().filter_map(|detail| {
             let fs = detail.strip_prefix("fs ")?.split_whitespace().next()?;
-            Some((fs.to_owned(), (*code, check, detail.trim_end_matches('.').to_owned())))
+            Some((fs.to_owned(), (code, check, detail.trim_end_matches('.').to_owned())))
         });
         let named: Vec<_> = named.collect();
         // Details such as `have 0; want 1 more` say nothing without their summary.
-        let message = check
-            .details()
-            .next()
-            .map_or_else(|| check.summary.message.clone(), |detail| format!("{} ({detail})", check.summary.message));
-        let unnamed = named.is_empty().then(|| (String::new(), (*code, check, message)));
+        let summary = &check.summary.message;
+        let message = check.details().next().map_or_else(|| summary.clone(), |detail| format!("{summary} ({detail})"));
+        let unnamed = named.is_empty().then(|| (String::new(), (code, check, message)));
         found.extend(named.into_iter().chain(unnamed));
     }
     found

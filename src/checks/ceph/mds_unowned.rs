@@ -38,18 +38,12 @@ pub(super) fn explain(facts: &Facts<'_>, entry: &FsEntry, finding: Finding) -> R
         "filesystem {} is offline: its CephFilesystem does not exist any more, so Rook runs no MDS for it. Ceph still has the filesystem and its data",
         name
     );
-    let cure = if names.is_empty() {
-        say!(
-            "Create the CephFilesystem {} again, with the same name and pools: Rook takes the filesystem up as it is. If its manifest is lost, the command does: it names no pools, so Rook changes none",
-            name
-        )
-    } else {
-        say!(
-            "Create the CephFilesystem {} again, with the same name and pools ({}): Rook takes the filesystem up as it is. If its manifest is lost, the command does: it names no pools, so Rook changes none",
-            name,
-            listed(&names)
-        )
-    };
+    let pools = if names.is_empty() { say!("pools") } else { say!("pools ({})", listed(&names)) };
+    let cure = say!(
+        "Create the CephFilesystem {} again, with the same name and {}: Rook takes the filesystem up as it is. If its manifest is lost, the command does: it names no pools, so Rook changes none",
+        name,
+        pools
+    );
     // Without data pools Rook expects the filesystem to exist, and never deletes it.
     let manifest = json!({
         "apiVersion": "ceph.rook.io/v1",

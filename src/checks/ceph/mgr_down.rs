@@ -1,8 +1,8 @@
-use super::is_being_made;
+use super::{is_being_made, or_advice};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Settled, both, kinds, known};
+use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known};
 use crate::objects::ceph::Status;
 use crate::say;
 
@@ -21,8 +21,8 @@ check! {
     /// `ceph mgr stat` and `kubectl -n <ns> get pods -l app=rook-ceph-mgr`.
     ///
     /// # Fix
-    /// Bring a mgr pod up: its events and log say what is missing. If none was ever made, repair the stage
-    /// where the operator stands.
+    /// Bring a mgr pod up, by the reason that the finding quotes from its events and log. If none was ever made, repair the
+    /// stage where the operator stands.
     ///
     /// # References
     /// Ceph: health code MGR_DOWN. Rook: `spec.mgr.count`.
@@ -51,18 +51,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let rows = rows.unwrap_or_default();
     let lost: Vec<&PodRow> = rows.iter().filter(|row| !row.is_well()).collect();
-    let lines = status.into_iter().map(|status| {
-        Evidence::ceph(
-            "status",
-            format!("mgrmap: available {}, {} standby", status.mgrmap.available, status.mgrmap.num_standbys),
-        )
+    let map = status.map(|status| &status.mgrmap);
+    let lines = map.map(|map| {
+        Evidence::ceph("status", format!("mgrmap: available {}, {} standby", map.available, map.num_standbys))
     });
     let object = ObjectRef::cluster(cluster);
     let count = Evidence::field(&object, "pods app=rook-ceph-mgr", format!("{} pods", rows.len()));
-    let finding = Finding::new(severity, object, summary(status, rows, none_well), remedy(&cluster.ns, &lost))
+    let finding = Finding::new(severity, object, summary(status, rows, none_well), remedy(cluster, rows))
         .also(lost.iter().map(|row| ObjectRef::new(kinds::POD, &cluster.ns, &row.name)))
         .at(lost.iter().filter_map(|row| Some(Place::daemon("mgr", row.daemon_id("rook-ceph-mgr-")?))))
-        .at(lost.iter().filter(|row| !row.node.is_empty()).map(|row| Place::node(&row.node)))
+        .at(lost.iter().map(|row| Place::node(&row.node)))
         .evidence(lines)
         .evidence((!cluster.external && rows.is_empty()).then_some(count))
         .evidence(lost.iter().map(|row| Evidence::pod_row(row, &cluster.ns)));
@@ -81,17 +79,16 @@ fn summary(status: Option<&Status>, rows: &[PodRow], none_well: bool) -> Text {
     }
 }
 
-fn remedy(ns: &str, lost: &[&PodRow]) -> Remedy {
-    match lost.first() {
-        Some(row) => {
-            let remedy = Remedy::guided(say!("bring a mgr pod up: its events and log say what is missing"))
-                .command(format!("kubectl -n {ns} describe pod {}", row.name))
-                .command(format!("kubectl -n {ns} logs {} -c mgr --tail=50", row.name));
-            let delete = format!("kubectl -n {ns} delete pod {}", row.name);
-            if row.status == "Running" { remedy.later("if it hangs", &delete) } else { remedy }
-        }
-        None => Remedy::guided(say!("see what holds the operator; it deploys the mgr once the monitors have a quorum"))
-            .command(format!("kubectl -n {ns} get pods -l app=rook-ceph-mgr"))
-            .command(format!("kubectl -n {ns} get cephcluster -o yaml")),
+fn remedy(cluster: &Cluster, rows: &[PodRow]) -> Remedy {
+    if cluster.external {
+        return Remedy::advice(say!("start a mgr where this Ceph is managed"));
     }
+    let Some(row) = rows.iter().min_by_key(|row| row.is_well()) else {
+        return Remedy::advice(say!(
+            "repair what holds the operator; it deploys the mgr once the monitors have a quorum"
+        ));
+    };
+    let remedy = Remedy::guided(say!("bring a mgr pod up: Ceph then makes it active by itself"));
+    let delete = format!("kubectl -n {} delete pod {}", cluster.ns, row.name);
+    if row.status == "Running" { remedy.later("if it hangs", &delete) } else { or_advice(remedy) }
 }

@@ -1,8 +1,8 @@
 use std::collections::BTreeSet;
 
-use super::{ceph_command, raised, toned};
+use super::{ceph_command, of_codes, or_advice, raised};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::ceph::HealthCheck;
 use crate::say;
@@ -77,21 +77,18 @@ fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, has_standby: bool
         if cluster.external { remedy } else { remedy.auto() }
     } else if has_standby {
         Remedy::guided(say!(
-            "read why it cannot be loaded: if its image lacks a package or a setting, use another Ceph release; disable a module that nobody needs"
+            "if its image lacks a package or a setting, use another Ceph release; disable a module that nobody needs"
         ))
     } else {
         Remedy::guided(say!(
             "restart the only mgr at a quiet time, as no standby can take over, or disable a module that nobody needs"
         ))
+        .later("at a quiet time", &ceph_command(cluster, "mgr fail"))
     };
     let optional = modules.iter().filter(|name| !ALWAYS_ON.contains(name)).take(3);
-    let remedy = optional.fold(remedy.command(ceph_command(cluster, "mgr module ls")), |remedy, name| {
-        remedy.command(ceph_command(cluster, &format!("mgr module disable {}", quoted(name))))
-    });
-    Finding::new(toned(check, Severity::Warning), ObjectRef::cluster(cluster), summary, remedy)
-        .detail(code)
-        .evidence([Evidence::ceph("health detail", format!("{code}: {}", check.summary.message))])
-        .evidence(check.details().take(4).map(|detail| Evidence::ceph("health detail", detail)))
+    let disables = optional.map(|name| ceph_command(cluster, &format!("mgr module disable {}", quoted(name))));
+    let remedy = disables.fold(remedy, |remedy, disable| remedy.later("if nobody needs it", &disable));
+    of_codes(cluster, Severity::Warning, &[(code, check)], summary, or_advice(remedy)).detail(code)
 }
 
 /// The name in `Module 'balancer' has failed dependency: …`

@@ -1,5 +1,6 @@
 //! Placement groups of which nobody knows anything while all OSDs are up: their reports do not reach the mgr.
 
+use super::patch_cluster;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::ceph::Status;
@@ -41,22 +42,19 @@ pub(super) fn explain(facts: &Facts<'_>, status: &Status, finding: Finding) -> R
     let pods = facts.each(rows.iter().filter(|row| row.is_well()), |facts, row| facts.pod(&row.ns, &row.name))?;
     let found = pods.seen.iter().find_map(|(_, pod)| Some((*pod, missing_family(pod)?)));
     let Some((pod, family)) = found else { return Ok(finding) };
-    let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
+
     let summary = say!(
         "no OSD reports to the mgr, so Ceph calls all data unknown: dualStack in the CephCluster makes the mgr announce an {} address, which its pod does not have",
         family
     );
-    let patch = r#"{"spec":{"network":{"dualStack":false}}}"#;
+
     let remedy = Remedy::proved(say!(
         "Set spec.network.dualStack of the CephCluster to false: the operator starts the mgr again with the address that it has. The data is whole. If another operator writes the CephCluster (OpenShift Data Foundation), update that one, or it sets dualStack again"
     ))
-    .command(format!("kubectl -n {ns} patch cephcluster {name} --type merge -p '{patch}'"));
-    let ips: Vec<&str> = pod.status.pod_ips.iter().map(|it| it.ip.as_str()).collect();
-    let told = Evidence::field(
-        &ObjectRef::pod(pod),
-        "status.podIPs",
-        format!("{}, and --ms-bind-ipv4, --ms-bind-ipv6 are true", ips.join(", ")),
-    );
+    .command(patch_cluster(facts.cluster()?, r#""network":{"dualStack":false}"#));
+    let ips = pod.status.pod_ips.iter().map(|it| it.ip.as_str()).collect::<Vec<_>>().join(", ");
+    let told = format!("{ips}, and --ms-bind-ipv4, --ms-bind-ipv6 are true");
+    let told = Evidence::field(&ObjectRef::pod(pod), "status.podIPs", told);
     Ok(Finding { summary, remedy, ..finding }.also([ObjectRef::pod(pod)]).evidence([told]).lacks(Some(&[])))
 }
 

@@ -1,6 +1,5 @@
 //! What the operator last saw of the mirroring of a pool or filesystem, and what it means.
 
-use super::mirroring_unhealthy::{FS, RBD};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::objects::rook::{BlockPool, Filesystem, MirrorPeer};
 use crate::say;
@@ -18,7 +17,7 @@ pub(super) fn behind(pool: &BlockPool) -> Option<Finding> {
             Severity::Warning,
             say!("the mirroring of pool {} cannot be seen: {}", name, status.details.trim_end_matches('.')),
         ),
-        (_, "ERROR") | (_, "WARNING") => (
+        (_, "ERROR" | "WARNING") => (
             Severity::Warning,
             say!("pool {} is not mirrored: the health of the mirror daemon is {}", name, summary.daemon_health),
         ),
@@ -29,12 +28,9 @@ pub(super) fn behind(pool: &BlockPool) -> Option<Finding> {
         ("WARNING", _) => (Severity::Warning, say!("images of pool {} may not be mirrored: {}", name, states)),
         _ => return None,
     };
-    let ns = &object.namespace;
-    let remedy = Remedy::guided(say!(
-        "see which images fail and what the mirror daemon logs: it must reach the peer's monitors and OSDs, and have the bootstrap Secret that the peer issued last"
-    ))
-    .command(format!("kubectl -n {ns} get cephblockpool {name} -o jsonpath='{{.status.mirroringStatus}}'"))
-    .command(format!("kubectl -n {ns} logs -l app={RBD} -c rbd-mirror --tail=100"));
+    let remedy = Remedy::advice(say!(
+        "the mirror daemon must reach the peer's monitors and OSDs, and have the bootstrap Secret that the peer issued last; an image in error needs a resync from the side that is right"
+    ));
     let excerpt = format!(
         "health {}, daemon_health {}, image_health {}, states: {states}; checked {}",
         summary.health, summary.daemon_health, summary.image_health, status.last_checked
@@ -55,7 +51,7 @@ fn is_on_its_way(pool: &BlockPool) -> bool {
 pub(super) fn failing(fs: &Filesystem) -> Option<Finding> {
     let status = &fs.status.mirroring_status;
     let object = ObjectRef::of::<Filesystem>(&fs.metadata);
-    let (ns, name) = (object.namespace.clone(), object.name.clone());
+    let name = object.name.clone();
     let peers = status.daemons_status.iter().flat_map(|daemon| &daemon.filesystems).filter(|it| it.name == name);
     let fails = |peer: &MirrorPeer| peer.stats.failure_count.saturating_sub(peer.stats.recovery_count);
     let failing: Vec<(u32, &MirrorPeer)> =
@@ -72,9 +68,9 @@ pub(super) fn failing(fs: &Filesystem) -> Option<Finding> {
         }
         None => return None,
     };
-    let remedy = Remedy::guided(say!("see which directories fail, and whether the daemon reaches the peer"))
-        .command(format!("kubectl -n {ns} logs -l app={FS} -c fs-mirror --tail=100"))
-        .command(format!("kubectl -n {ns} get cephfilesystem {name} -o jsonpath='{{.status.mirroringStatus}}'"));
+    let remedy = Remedy::advice(say!(
+        "the mirror daemon must reach the peer, and each mirrored directory must exist; it then tries again by itself"
+    ));
     let told = failing.iter().map(|(_, MirrorPeer { remote, stats })| {
         let (failed, recovered) = (stats.failure_count, stats.recovery_count);
         let excerpt = format!("{}: {failed} failed, {recovered} recovered", remote.cluster_name);

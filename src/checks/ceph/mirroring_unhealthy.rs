@@ -1,10 +1,9 @@
 use super::mirror_status::{behind, failing};
 use super::serving::{Serving, serving};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::net::last_words;
+use crate::check::{Answered, Evidence, Finding, Place, Severity, quote};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Select, both, kinds};
+use crate::facts::{Facts, Gap, Select, both};
 use crate::objects::rook::{BlockPool, Filesystem};
 use crate::say;
 
@@ -36,11 +35,11 @@ check! {
     breaks: Service,
 }
 
-pub(super) const RBD: &str = "rook-ceph-rbd-mirror";
-pub(super) const FS: &str = "rook-ceph-fs-mirror";
+const RBD: &str = "rook-ceph-rbd-mirror";
+const FS: &str = "rook-ceph-fs-mirror";
 
-/// The first tells more than the next.
-const PEER_ERRORS: &[&str] = &["cannot identify monitors to contact", "error connecting to"];
+/// The first tells more than the next; the last is how Ceph marks any error.
+const ERRORS: &[&str] = &["cannot identify monitors to contact", "error connecting to", " -1 "];
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = facts.cluster()?.ns.as_str();
@@ -53,61 +52,37 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable("nothing is mirrored"));
     }
     let mut findings = Vec::new();
-    for (app, daemons) in daemons.iter().filter(|(_, daemons)| !daemons.down.is_empty()) {
-        findings.push(down(facts, ns, app, daemons)?.at(mirrored(app, &pools)));
-    }
-    // Without a daemon nothing else is to be expected of what it mirrors.
-    let works = |app: &str| daemons.get(app).is_none_or(|daemons| daemons.down.is_empty() || daemons.well > 0);
-    if works(RBD) {
-        let behind: Vec<Finding> = pools.iter().filter_map(|pool| behind(pool)).collect();
-        let said = if behind.is_empty() { None } else { peer_error(facts, rows)? };
-        findings.extend(behind.into_iter().map(|finding| finding.evidence(said.clone())));
-    }
-    if works(FS) {
-        findings.extend(filesystems.iter().filter_map(|fs| failing(fs)));
+    let lag: [(&str, Vec<Finding>); 2] = [
+        (RBD, pools.iter().filter_map(|pool| behind(pool)).collect()),
+        (FS, filesystems.iter().filter_map(|fs| failing(fs)).collect()),
+    ];
+    for (app, behind) in lag {
+        let mirrored = pools.iter().filter(|_| app == RBD).map(|pool| Place::Pool(pool.metadata.name.clone()));
+        let daemons = daemons.get(app);
+        findings.extend(daemons.and_then(|daemons| down(app, daemons)).map(|finding| finding.at(mirrored)));
+        // Without a daemon nothing else is to be expected of what it mirrors.
+        if !behind.is_empty() && daemons.is_none_or(|daemons| daemons.down.is_empty() || daemons.well > 0) {
+            let said = last_error(facts, app, rows)?;
+            findings.extend(behind.into_iter().map(|finding| finding.evidence(said.clone())));
+        }
     }
     Ok(Answered::judged(findings).blind(blind))
 }
 
-/// Why a daemon that runs does not reach the other side, in its own words.
-fn peer_error(facts: &Facts<'_>, rows: &[PodRow]) -> Result<Option<Evidence>, Gap> {
-    let daemons = rows.iter().filter(|row| row.name.starts_with(RBD));
-    let said = facts.each(daemons, |facts, row| {
-        let log = facts.log(&row.ns, &row.name, "rbd-mirror")?;
-        let line = PEER_ERRORS.iter().find_map(|text| log.last(text));
-        Ok(line.map(|line| Evidence::log(&row.ns, &row.name, "rbd-mirror", line)))
-    })?;
-    Ok(said.seen.into_iter().find_map(|(_, said)| said))
-}
-
-/// The pools that this daemon mirrors.
-fn mirrored(app: &str, pools: &[&BlockPool]) -> Vec<Place> {
-    let pools = pools.iter().filter(|_| app == RBD);
-    pools.map(|pool| Place::Pool(pool.metadata.name.clone())).collect()
-}
-
-fn down(facts: &Facts<'_>, ns: &str, app: &str, daemons: &Serving<'_>) -> Result<Finding, Gap> {
+/// Why a daemon that runs does not get on, in its own words.
+fn last_error(facts: &Facts<'_>, app: &str, rows: &[PodRow]) -> Result<Option<Evidence>, Gap> {
     let container = app.trim_start_matches("rook-ceph-");
-    let (pods, how) = (daemons.pods, daemons.how());
-    let summary = match (daemons.well, app == RBD) {
-        (0, true) => say!("no daemon mirrors RBD images: {}", how),
-        (0, false) => say!("no daemon mirrors CephFS directories: {}", how),
-        (well, true) => say!("{} of {} daemons mirror RBD images: {}", well, pods, how),
-        (well, false) => say!("{} of {} daemons mirror CephFS directories: {}", well, pods, how),
+    let daemons = rows.iter().filter(|row| row.name.starts_with(app));
+    let logs = facts.each(daemons, |facts, row| facts.log(&row.ns, &row.name, container))?;
+    let said = |words| logs.seen.iter().find_map(|(row, log)| quote(&row.ns, &row.name, container, log, &[words]));
+    Ok(ERRORS.iter().copied().find_map(said))
+}
+
+fn down(app: &str, daemons: &Serving<'_>) -> Option<Finding> {
+    let what = if app == RBD { say!("RBD images") } else { say!("CephFS directories") };
+    let summary = match daemons.well {
+        0 => say!("no daemon mirrors {}: {}", what, daemons.how()),
+        well => say!("{} of {} daemons mirror {}: {}", well, daemons.pods, what, daemons.how()),
     };
-    let remedy = Remedy::guided(say!("bring the mirror daemon back: its events and log name what is missing"))
-        .command(format!("kubectl -n {ns} describe pods -l app={app}"))
-        .command(format!("kubectl -n {ns} logs -l app={app} -c {container} --tail=50"));
-    let mut said = None;
-    if let Some((_, pod)) = daemons.down.first() {
-        said = last_words(facts, pod, container, &["error connecting to"])?;
-    }
-    let mut objects = daemons.objects();
-    let first = objects.next().unwrap_or_else(|| ObjectRef::new(kinds::POD, ns, app));
-    Ok(Finding::warning(first, summary, remedy)
-        .also(objects)
-        .at(daemons.places())
-        .since(daemons.down.iter().filter_map(|(_, pod)| pod.unready_since()).min())
-        .evidence(daemons.evidence())
-        .evidence(said))
+    daemons.finding(Severity::Warning, None, summary)
 }

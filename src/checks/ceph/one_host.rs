@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::ceph_command;
+use super::or_advice;
 use crate::check::{Evidence, Finding, Remedy};
 use crate::checks::osd::crush_name;
 use crate::facts::{Facts, Gap, Settled, both};
@@ -36,10 +36,7 @@ pub(super) fn explain(
     if away.is_empty() {
         let count = hosts(1).len();
         let homeless = affected.filter(|pool| !is_careless(pool)).find(|pool| count > 0 && count < pool.min_size);
-        return Ok(match homeless {
-            Some(pool) => too_few(pool, count, finding),
-            None => finding,
-        });
+        return Ok(homeless.into_iter().fold(finding, |finding, pool| too_few(pool, count, finding)));
     }
     let [Some(host)] = Vec::from_iter(&away)[..] else { return Ok(finding) };
     let careless = affected.filter(is_careless);
@@ -54,14 +51,16 @@ pub(super) fn explain(
     let remedy = Remedy::proved(say!(
         "Bring {} back first: uncordon it if drained, and check that its OSDs start; the data is then available. When all PGs are clean, set failureDomain: host and enableCrushUpdates: true for these pools, without which Rook changes no rule of a pool that exists, and let Ceph move the copies before the next node goes down. Leave min_size as it is, and give no OSD up",
         *host
-    ))
-    .command(format!("kubectl uncordon {host}"))
-    .command(ceph_command(facts.cluster()?, "osd tree down"));
-    let proof = Evidence::ceph("osd crush rule dump", format!("{first}: its rule chooses by osd"));
-    let finding = Finding { summary, remedy, ..finding }.evidence([proof]);
-    // That a node is drained is no fault, and may stop nothing.
+    ));
+    // CRUSH writes dashes for the dots of a node's name.
     let nodes = facts.nodes().settled()?.unwrap_or_default();
-    let is_drained = nodes.iter().any(|node| crush_name(&node.name) == *host && node.is_cordoned() && node.is_ready());
+    let cordoned = nodes.iter().find(|node| crush_name(&node.name) == *host && node.is_cordoned());
+    let remedy =
+        cordoned.map(|node| format!("kubectl uncordon {}", node.name)).into_iter().fold(remedy, Remedy::command);
+    let proof = Evidence::ceph("osd crush rule dump", format!("{first}: its rule chooses by osd"));
+    let finding = Finding { summary, remedy: or_advice(remedy), ..finding }.evidence([proof]);
+    // That a node is drained is no fault, and may stop nothing.
+    let is_drained = cordoned.is_some_and(|node| node.is_ready());
     Ok(if is_drained { finding.lacks(Some(&[])) } else { finding })
 }
 
@@ -76,9 +75,8 @@ fn too_few(pool: &Pool, hosts: usize, finding: Finding) -> Finding {
     );
     let remedy = Remedy::proved(say!(
         "Add OSDs on more hosts: the pool then becomes active by itself. Where there will be only one host, set failureDomain: osd in the resource that owns the pool; its data is then lost with that host"
-    ))
-    .command("kubectl get nodes -o wide");
-    Finding { summary, remedy, ..finding }
+    ));
+    Finding { summary, remedy: or_advice(remedy), ..finding }
 }
 
 #[cfg(test)]

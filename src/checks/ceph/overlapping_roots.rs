@@ -28,11 +28,7 @@ pub(super) fn found(facts: &Facts<'_>, blind: &mut Vec<Unknown>) -> Result<Optio
         return Ok(None);
     };
     let usage = known(facts.osd_df().settled()?, blind).and_then(uneven);
-    let cluster = facts.cluster()?;
-    Ok(Some(match usage {
-        Some((class, least, most)) => finding(cluster, &overlap, class, least, most),
-        None => at_rest(cluster, &overlap),
-    }))
+    Ok(Some(finding(facts.cluster()?, &overlap, usage)))
 }
 
 fn is_filled(status: &Status) -> bool {
@@ -86,50 +82,41 @@ fn overlap<'s>(pools: &'s [Pool], rules: &'s [CrushRule]) -> Option<Overlap<'s>>
     Some(Overlap { root, class, whole, of_class })
 }
 
-/// The autoscaler does nothing, and so far nobody misses it.
-fn at_rest(cluster: &Cluster, overlap: &Overlap<'_>) -> Finding {
-    let (first, class) = (overlap.whole.first().map_or("", |pool| &pool.pool_name), overlap.class);
-    let summary = say!(
-        "the PG autoscaler scales no pool, as CRUSH roots overlap: {} can use all OSDs of {}, and other pools only those of the device class {}",
-        first,
-        overlap.root,
-        class
-    );
-    let finding = Finding::info(ObjectRef::cluster(cluster), summary, remedy(cluster, overlap));
-    with_rules(finding, overlap)
-}
-
-fn finding(cluster: &Cluster, overlap: &Overlap<'_>, uneven: &str, least: f64, most: f64) -> Finding {
+/// Without `uneven` the autoscaler does nothing, and so far nobody misses it.
+fn finding(cluster: &Cluster, overlap: &Overlap<'_>, uneven: Option<(&str, f64, f64)>) -> Finding {
     let Overlap { root, class, whole, of_class } = overlap;
-    let classed: Vec<&Pool> = of_class.iter().map(|(pool, _)| *pool).collect();
-    let range = format!("{least:.0} to {most:.0}");
-    let summary = say!(
-        "data lies unevenly (OSDs are {} % full), and the PG autoscaler changes nothing, as CRUSH roots overlap: {} can use all OSDs of {}, and other pools, such as {}, only those of the device class {}",
-        range,
-        listed(whole.iter().take(3).map(|pool| pool.pool_name.as_str())),
-        root,
-        classed.iter().max_by_key(|pool| pool.pg_num).map_or("", |pool| &pool.pool_name),
-        class
-    );
-    let of_class = if uneven.is_empty() { String::new() } else { format!("OSDs of the class {uneven}: ") };
-    let finding = Finding::warning(ObjectRef::cluster(cluster), summary, remedy(cluster, overlap))
-        .evidence([Evidence::ceph("osd df", format!("{of_class}{range} % full"))]);
-    with_rules(finding, overlap)
-}
-
-fn with_rules(finding: Finding, overlap: &Overlap<'_>) -> Finding {
-    let Overlap { root, class, whole, of_class } = overlap;
-    let takes = |pool: &Pool, root: &str| {
-        let said = format!("{}: takes {root}, pg_num {}", pool.pool_name, pool.pg_num);
-        Evidence::ceph("osd crush rule dump", said)
+    let names = whole.iter().map(|pool| pool.pool_name.as_str());
+    let (object, remedy) = (ObjectRef::cluster(cluster), remedy(cluster, overlap));
+    let finding = if let Some((uneven, least, most)) = uneven {
+        let range = format!("{least:.0} to {most:.0}");
+        let summary = say!(
+            "data lies unevenly (OSDs are {} % full), and the PG autoscaler changes nothing, as CRUSH roots overlap: {} can use all OSDs of {}, and other pools, such as {}, only those of the device class {}",
+            range,
+            listed(names.clone().take(3)),
+            root,
+            of_class.iter().max_by_key(|(pool, _)| pool.pg_num).map_or("", |(pool, _)| &pool.pool_name),
+            class
+        );
+        let whose = if uneven.is_empty() { String::new() } else { format!("OSDs of the class {uneven}: ") };
+        Finding::warning(object, summary, remedy).evidence([Evidence::ceph("osd df", format!("{whose}{range} % full"))])
+    } else {
+        let summary = say!(
+            "the PG autoscaler scales no pool, as CRUSH roots overlap: {} can use all OSDs of {}, and other pools only those of the device class {}",
+            names.clone().next().unwrap_or_default(),
+            root,
+            class
+        );
+        Finding::info(object, summary, remedy)
     };
-    let shadow = format!("{root}~{class}");
+    let takes = |pool: &Pool, root: &str| {
+        Evidence::ceph("osd crush rule dump", format!("{}: takes {root}, pg_num {}", pool.pool_name, pool.pg_num))
+    };
     finding
         .denies(State::Advised)
         .detail("overlapping-roots")
-        .at(whole.iter().map(|pool| Place::Pool(pool.pool_name.clone())))
+        .at(names.map(|name| Place::Pool(name.to_owned())))
         .evidence(whole.iter().take(2).map(|pool| takes(pool, root)))
-        .evidence(of_class.iter().take(2).map(|(pool, _)| takes(pool, &shadow)))
+        .evidence(of_class.iter().take(2).map(|(pool, _)| takes(pool, &format!("{root}~{class}"))))
 }
 
 fn remedy(cluster: &Cluster, overlap: &Overlap<'_>) -> Remedy {
@@ -137,15 +124,12 @@ fn remedy(cluster: &Cluster, overlap: &Overlap<'_>) -> Remedy {
     let remedy = Remedy::proved(say!(
         "give every pool a device class: for .mgr apply a CephBlockPool with spec.name .mgr and spec.deviceClass {}, for the others set deviceClass in the resource that owns them, or set the rule in Ceph. The autoscaler then raises pg_num by itself, and the data spreads",
         class
-    ))
-    .command(ceph_command(cluster, "osd pool autoscale-status"));
+    ));
     let rule = of_class.iter().find(|(pool, _)| pool.erasure_code_profile.is_empty()).map(|(_, rule)| &rule.rule_name);
     let replicated = whole.iter().filter(|pool| pool.erasure_code_profile.is_empty());
-    replicated.zip(std::iter::repeat(rule)).fold(remedy, |remedy, (pool, rule)| match rule {
-        Some(rule) => {
-            let words = format!("osd pool set {} crush_rule {}", quoted(&pool.pool_name), quoted(rule));
-            remedy.command(ceph_command(cluster, &words))
-        }
-        None => remedy,
-    })
+    let sets = replicated
+        .filter_map(|pool| Some(format!("osd pool set {} crush_rule {}", quoted(&pool.pool_name), quoted(rule?))));
+    let worked = ceph_command(cluster, "osd pool autoscale-status");
+    sets.fold(remedy, |remedy, set| remedy.command(ceph_command(cluster, &set)))
+        .later("it has worked when this lists the pools", &worked)
 }

@@ -1,6 +1,6 @@
 //! Placement groups that do not get through their peering, though all OSDs are up: one of these does not answer.
 
-use super::ceph_command;
+use super::{acting, ceph_command};
 use crate::check::{Finding, Place, Remedy};
 use crate::checks::osd::shared_ports;
 use crate::facts::{Cluster, Facts, Gap};
@@ -13,8 +13,7 @@ const SOME: usize = 2;
 /// The OSD that leads every placement group that peers for long: `pg 2.1f is stuck peering for 54m, … last acting [4,0,2]`.
 fn common_primary(code: &HealthCheck) -> Option<i64> {
     let stuck = code.details().filter(|detail| detail.contains(" is stuck peering "));
-    let primaries: Option<Vec<i64>> =
-        stuck.map(|detail| detail.split_once("last acting [")?.1.split([',', ']']).next()?.parse().ok()).collect();
+    let primaries: Option<Vec<i64>> = stuck.map(|detail| acting(detail).next()).collect();
     let primaries = primaries.filter(|primaries| primaries.len() >= SOME)?;
     primaries.iter().all(|osd| *osd == primaries[0]).then(|| primaries[0])
 }
@@ -47,14 +46,17 @@ fn of_several(cluster: &Cluster) -> Remedy {
 }
 
 fn of_one(cluster: &Cluster, osd: i64, finding: Finding) -> Finding {
-    let ns = &cluster.ns;
+    let restart = if cluster.external {
+        ceph_command(cluster, &format!("osd down {osd}"))
+    } else {
+        format!("kubectl -n {} delete pod -l ceph-osd-id={osd}", cluster.ns)
+    };
     let summary = say!("{}. All of these wait for osd.{}, which is up and does not answer", finding.summary, osd);
     let remedy = Remedy::proved(say!(
         "restart osd.{}: the others then serve its data, and it comes back within a minute. If it hangs again, look at its disk (smartctl, dmesg on its node) and at its network. Give no OSD up for lost",
         osd
     ))
-    .command(format!("kubectl -n {ns} delete pod -l ceph-osd-id={osd}"))
-    .command(ceph_command(cluster, "pg dump_stuck inactive"));
+    .command(restart);
     Finding { summary, remedy, ..finding }.at([Place::daemon("osd", osd.to_string())])
 }
 

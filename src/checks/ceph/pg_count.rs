@@ -1,8 +1,8 @@
-use super::{ceph_command, overlapping_roots, pg_limit, raised, toned};
+use super::{ceph_command, of_codes, overlapping_roots, pg_limit, raised};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
+use crate::check::{Answered, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::opr::failures::{Said, still_failing};
-use crate::facts::{Cluster, Facts, Gap, Settled, both};
+use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known};
 use crate::objects::ceph::HealthCheck;
 use crate::say;
 
@@ -62,53 +62,32 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Err(Gap::NotOffered(_)) => {}
         found => findings.extend(found?),
     }
-    let unread = match events {
-        Ok(events) => match still_failing(facts, events).settled()? {
-            Ok(failing) => {
-                let refused: Vec<_> = failing.into_iter().filter(|it| pg_limit::is_refused(it.words)).collect();
-                let load = if refused.is_empty() { None } else { pg_limit::load(facts)? };
-                findings.extend(refused.into_iter().map(|said| refused_pool(cluster, said, load.as_ref())));
-                None
-            }
-            Err(unknown) => Some(unknown),
-        },
-        Err(unknown) => Some(unknown),
+    let failing = match known(events, &mut blind) {
+        Some(events) => known(still_failing(facts, events).settled()?, &mut blind).unwrap_or_default(),
+        None => Vec::new(),
     };
-    Ok(Answered::judged(findings).blind(blind).blind(unread))
+    for said in failing.into_iter().filter(|said| pg_limit::is_refused(said.words)) {
+        findings.push(refused_pool(facts, said)?);
+    }
+    Ok(Answered::judged(findings).blind(blind))
 }
 
 fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, severity: Severity) -> Finding {
     let summary = say!("the number of placement groups does not fit: {}", check.summary.message);
     let remedy =
         Remedy::guided(say!("see which pg_num the autoscaler suggests, then let it set that, or set it by hand"))
-            .command(ceph_command(cluster, "osd pool autoscale-status"))
-            .command(ceph_command(cluster, "osd df"));
-    Finding::new(toned(check, severity), ObjectRef::cluster(cluster), summary, remedy)
-        .detail(code)
-        .evidence([Evidence::ceph("health detail", format!("{code}: {}", check.summary.message))])
-        .evidence(check.details().take(4).map(|detail| Evidence::ceph("health detail", detail)))
+            .command(ceph_command(cluster, "osd pool autoscale-status"));
+    of_codes(cluster, severity, &[(code, check)], summary, remedy).detail(code)
 }
 
 /// Ceph's own words about a CephBlockPool, CephFilesystem or CephObjectStore.
-fn refused_pool(cluster: &Cluster, said: Said<'_>, load: Option<&(Text, Evidence)>) -> Finding {
-    let object = ObjectRef {
-        api_version: "ceph.rook.io/v1".into(),
-        kind: said.kind.to_owned(),
-        namespace: cluster.ns.clone(),
-        name: said.name.to_owned(),
-        stable: None,
-    };
+fn refused_pool(facts: &Facts<'_>, said: Said<'_>) -> Result<Finding, Gap> {
+    let cluster = facts.cluster()?;
+    let object = ObjectRef { kind: said.kind.to_owned(), ..ObjectRef::new(kinds::BLOCK_POOL, &cluster.ns, said.name) };
     let summary =
         say!("Ceph refuses a pool of {} {}: its OSDs would have too many placement groups", said.kind, said.name);
-    let summary = match load {
-        Some((load, _)) => say!("{}; {}", summary, load),
-        None => summary,
-    };
     // Ceph's own words tell more than how its command ended.
     let remedy = Remedy { is_proved: !said.words.contains("ERANGE"), ..pg_limit::remedy(cluster) };
-    Finding::warning(object, summary, remedy)
-        .detail("ERANGE")
-        .since(said.since)
-        .evidence([said.evidence])
-        .evidence(load.map(|(_, evidence)| evidence.clone()))
+    let finding = Finding::warning(object, summary, remedy).detail("ERANGE").since(said.since);
+    pg_limit::with_load(facts, finding.evidence([said.evidence]))
 }

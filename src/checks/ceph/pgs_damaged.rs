@@ -1,10 +1,10 @@
 use std::collections::BTreeSet;
 
 use super::bad_copy::bad_copy;
-use super::{ceph_command, data_command, places, pool_names, pools_of, raised, toned};
+use super::{acting, ceph_command, data_command, of_codes, or_advice, pg_of, places, pool_names, pools_of, raised};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, known};
+use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
+use crate::facts::{Facts, Gap, Settled, Unknown, known};
 use crate::lang::{Listed, clauses, listed};
 use crate::objects::ceph::{Health, HealthCheck, OsdTree};
 use crate::objects::kube::Deployment;
@@ -47,7 +47,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let codes = raised(health, CODES);
     let groups = |unfound: bool| -> BTreeSet<&str> {
         let details = codes.iter().flat_map(|(_, code)| code.details());
-        details.filter(|text| text.contains(UNFOUND) == unfound).filter_map(group).collect()
+        details.filter(|text| text.contains(UNFOUND) == unfound).filter_map(pg_of).collect()
     };
     let (differing, unfound) = (groups(false), groups(true));
     let is_raised = |code: &str| health.checks.contains_key(code);
@@ -64,12 +64,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings).blind(blind))
 }
 
-/// `2.1f` of `pg 2.1f is active+clean+inconsistent, acting [0,5,4]`
-fn group(detail: &str) -> Option<&str> {
-    let id = detail.strip_prefix("pg ")?.split_whitespace().next()?;
-    id.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'.').then_some(id)
-}
-
 fn inconsistent(
     facts: &Facts<'_>,
     health: &Health,
@@ -79,18 +73,28 @@ fn inconsistent(
     let cluster = facts.cluster()?;
     let codes = raised(health, &["PG_DAMAGED", "OSD_SCRUB_ERRORS"]);
     let (pools, names) = pools(facts, &codes, groups, blind)?;
-    if let Some(disk) = FailingDisk::of(health, groups) {
+    let finding = |summary, remedy| {
+        of_codes(cluster, Severity::Critical, &codes, summary, remedy).detail("inconsistent").at(pools.clone())
+    };
+    let repairs = groups.iter().take(3).map(|group| ceph_command(cluster, &format!("pg repair {group}")));
+    if let Some((osd, count, line)) = failing_disk(health, groups) {
         let summary = say!(
             "the disk of osd.{} fails ({} reads had to be repaired): copies of objects in {} differ or cannot be read",
-            disk.osd,
-            disk.repairs,
+            osd,
+            count,
             names
         );
-        let remedy = disk.remedy(cluster, groups);
-        return Ok(finding(cluster, "inconsistent", summary, remedy, &codes)
-            .at(pools)
-            .at([Place::daemon("osd", disk.osd)])
-            .evidence([Evidence::ceph("health detail", disk.line)]));
+        let remedy = Remedy::proved(say!(
+            "replace the disk of osd.{}: take the OSD out, wait until all placement groups are active+clean and safe-to-destroy agrees, then remove it and put in a new disk. A repair helps only until the next scrub; it restores the copies for now",
+            osd
+        ))
+        .command(ceph_command(cluster, &format!("osd out osd.{osd}")));
+        let remedy = repairs.fold(remedy, |remedy, repair| remedy.later("for now", &repair));
+        let remedy =
+            remedy.later("when all are active+clean", &ceph_command(cluster, &format!("osd safe-to-destroy {osd}")));
+        return Ok(finding(summary, remedy)
+            .at([Place::daemon("osd", osd)])
+            .evidence([Evidence::ceph("health detail", line)]));
     }
     let details: Vec<&str> = codes.iter().flat_map(|(_, code)| code.details()).collect();
     if let Some(bad) = bad_copy(facts, &details)? {
@@ -99,67 +103,31 @@ fn inconsistent(
             "run ceph pg repair, which rewrites the bad copies from the good ones. Then check the disk of osd.{} (SMART, the kernel log of its host): after a read error replace it if more follow",
             bad.osd
         ));
-        let repairs = groups.iter().take(3).map(|group| ceph_command(cluster, &format!("pg repair {group}")));
-        return Ok(finding(cluster, "inconsistent", summary, repairs.fold(remedy, Remedy::command), &codes)
-            .at(pools)
-            .at([Place::daemon("osd", bad.osd)])
-            .evidence(bad.evidence));
+        let remedy = repairs.fold(remedy, Remedy::command);
+        return Ok(finding(summary, remedy).at([Place::daemon("osd", bad.osd)]).evidence(bad.evidence));
     }
-    let remedy = Remedy::proved(match groups.first() {
-        Some(group) => say!(
-            "first find the OSD with the bad copy: the list shows errors for its shard; SMART and the kernel log of its host tell more. Only if a single OSD has bad copies, run ceph pg repair {}",
-            group
-        ),
-        None => say!(
-            "first find the OSD with the bad copy: the list shows errors for its shard; SMART and the kernel log of its host tell more. Only if a single OSD has bad copies, run ceph pg repair with the group's id"
-        ),
-    });
-    let list = |group| format!("rados list-inconsistent-obj {group} --format=json-pretty");
-    let remedy = remedy.command(ceph_command(cluster, "health detail"));
-    let lists: Result<Vec<String>, Gap> =
-        groups.iter().take(3).map(|group| data_command(facts, &list(group))).collect();
-    let remedy = lists?.into_iter().fold(remedy, Remedy::command);
-    let repair = format!("pg repair {}", groups.first().map_or_else(|| "<pg>".to_owned(), ToString::to_string));
-    let remedy = remedy.later("only if a single OSD has bad copies", &ceph_command(cluster, &repair));
-    let summary = say!("copies of objects in {} differ or cannot be read: {}", names, told(&codes));
-    Ok(finding(cluster, "inconsistent", summary, remedy, &codes).at(pools))
+    let mut remedy = Remedy::proved(say!(
+        "first find the OSD with the bad copy: the list shows errors for its shard; SMART and the kernel log of its host tell more. Only if a single OSD has bad copies, run ceph pg repair with the group's id"
+    ));
+    for group in groups.iter().take(3) {
+        remedy =
+            remedy.command(data_command(facts, &format!("rados list-inconsistent-obj {group} --format=json-pretty"))?);
+    }
+    let repairs = repairs.chain(groups.is_empty().then(|| ceph_command(cluster, "pg repair <pg>")));
+    let remedy = repairs.fold(remedy, |remedy, repair| remedy.later("only if a single OSD has bad copies", &repair));
+    Ok(finding(say!("copies of objects in {} differ or cannot be read: {}", names, told(&codes)), remedy))
 }
 
-/// An OSD that holds copies of damaged groups, and whose disk has failed to read again and again.
-struct FailingDisk<'h> {
-    osd: i64,
-    repairs: &'h str,
-    line: &'h str,
-}
-
-impl<'h> FailingDisk<'h> {
-    /// By `osd.4 had 14 reads repaired`; None if damaged groups lie elsewhere, too.
-    fn of(health: &'h Health, groups: &BTreeSet<&str>) -> Option<Self> {
-        let told = health.checks.get("OSD_TOO_MANY_REPAIRS")?.details().find_map(|line| {
-            let (osd, rest) = line.strip_prefix("osd.")?.split_once(" had ")?;
-            Some(Self { osd: osd.parse().ok()?, repairs: rest.split_whitespace().next()?, line })
-        })?;
-        let damaged = raised(health, CODES);
-        let mut damaged = damaged.iter().flat_map(|(_, code)| code.details());
-        let holds = |line: &str| {
-            let acting = line.rsplit_once('[').and_then(|(_, rest)| rest.split(']').next()).unwrap_or_default();
-            acting.split(',').any(|id| id.parse() == Ok(told.osd))
-        };
-        let all = damaged.all(|line| group(line).is_none_or(|group| !groups.contains(group)) || holds(line));
-        all.then_some(told)
-    }
-
-    fn remedy(&self, cluster: &Cluster, groups: &BTreeSet<&str>) -> Remedy {
-        let osd = self.osd;
-        let remedy = Remedy::proved(say!(
-            "replace the disk of osd.{}: take the OSD out, wait until all placement groups are active+clean and safe-to-destroy agrees, then remove it and put in a new disk. A repair helps only until the next scrub; it restores the copies for now",
-            osd
-        ))
-        .command(ceph_command(cluster, &format!("osd out osd.{osd}")));
-        let repairs = groups.iter().take(3).map(|group| ceph_command(cluster, &format!("pg repair {group}")));
-        let remedy = repairs.fold(remedy, |remedy, repair| remedy.later("for now", &repair));
-        remedy.later("when all are active+clean", &ceph_command(cluster, &format!("osd safe-to-destroy {osd}")))
-    }
+/// An OSD whose disk has failed to read again and again, how often, and the line: `osd.4 had 14 reads repaired`. None if
+/// damaged groups lie elsewhere, too.
+fn failing_disk<'h>(health: &'h Health, groups: &BTreeSet<&str>) -> Option<(i64, &'h str, &'h str)> {
+    let (osd, count, line) = health.checks.get("OSD_TOO_MANY_REPAIRS")?.details().find_map(|line| {
+        let (osd, rest) = line.strip_prefix("osd.")?.split_once(" had ")?;
+        Some((osd.parse().ok()?, rest.split_whitespace().next()?, line))
+    })?;
+    let details = raised(health, CODES).into_iter().flat_map(|(_, code)| code.details());
+    let mut damaged = details.filter(|detail| pg_of(detail).is_some_and(|group| groups.contains(group)));
+    damaged.all(|detail| acting(detail).any(|id| id == osd)).then_some((osd, count, line))
 }
 
 fn not_found(
@@ -193,7 +161,6 @@ fn not_found(
         Remedy::proved(say!(
             "bring back every OSD that may have the newest copy, those that are down or were taken out lately first; never mark objects as lost before all were tried"
         ))
-        .command(ceph_command(cluster, "osd tree down"))
     };
     let lists = groups.iter().take(3).map(|group| ceph_command(cluster, &format!("pg {group} list_unfound")));
     let remedy = lists.fold(remedy, Remedy::command);
@@ -203,7 +170,7 @@ fn not_found(
     let missing = listed(down.iter().map(|id| format!("osd.{id}")));
     let summary = if down.is_empty() { summary } else { say!("{}. Down: {}", summary, missing) };
     let places = down.iter().map(|id| Place::daemon("osd", id));
-    Ok(finding(cluster, UNFOUND, summary, remedy, &codes).at(pools).at(places))
+    Ok(of_codes(cluster, Severity::Critical, &codes, summary, or_advice(remedy)).detail(UNFOUND).at(pools).at(places))
 }
 
 /// Those of the OSDs that somebody has switched off.
@@ -224,31 +191,10 @@ fn pools(
 ) -> Result<(Vec<Place>, Text), Gap> {
     let pools = known(facts.pools().settled()?, blind).map(Vec::as_slice).unwrap_or_default();
     let details = codes.iter().flat_map(|(_, code)| code.details());
-    let named = pools_of(details.filter(|text| group(text).is_some_and(|group| groups.contains(group))), pools);
+    let named = pools_of(details.filter(|text| pg_of(text).is_some_and(|group| groups.contains(group))), pools);
     Ok((places(&named), pool_names(&named)))
 }
 
 fn told(codes: &[(&str, &HealthCheck)]) -> Listed {
     clauses(codes.iter().map(|(_, code)| &code.summary.message))
-}
-
-fn finding(cluster: &Cluster, detail: &str, summary: Text, remedy: Remedy, codes: &[(&str, &HealthCheck)]) -> Finding {
-    let severity = codes.iter().map(|(_, code)| toned(code, Severity::Critical)).max().unwrap_or(Severity::Critical);
-    let details = codes.iter().flat_map(|(_, code)| code.details()).take(4);
-    Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
-        .detail(detail)
-        .evidence(codes.iter().map(|(_, code)| Evidence::ceph("health detail", &code.summary.message)))
-        .evidence(details.map(|detail| Evidence::ceph("health detail", detail)))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn groups_are_named_as_a_command_takes_them() {
-        assert_eq!(group("pg 1.1d is active+clean+inconsistent, acting [0,5,4]"), Some("1.1d"));
-        assert_eq!(group("pg 1;reboot is active"), None);
-        assert_eq!(group("2 scrub errors"), None);
-    }
 }

@@ -1,19 +1,21 @@
 use std::collections::BTreeSet;
 
-use super::{ceph_command, old_pg_states, places, pool_names, pools_of, toned, tuned};
+use super::pool_unplaceable::room;
+use super::{ceph_command, offered, old_pg_states, pg_of, pg_states, places, pool_names, pools_of, toned, tuned};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::node::maintenance::in_maintenance;
 use crate::checks::opr::restart;
-use crate::checks::osd::crush_name;
+use crate::checks::osd::{crush_name, names};
 use crate::facts::{Facts, Gap, Settled, both, known};
-use crate::objects::ceph::{PgMap, Status};
+use crate::objects::ceph::{HealthCheck, OsdTree, PgMap, Pool, Status};
 use crate::say;
 
 check! {
     /// # What it looks at
     /// The health code PG_DEGRADED: placement groups with fewer copies than their pool wants, by pool, and
-    /// whether Ceph is recovering them.
+    /// whether Ceph is recovering them. If not, although all OSDs are up: which OSDs are out, and whether the rule of each
+    /// pool finds room for its copies.
     ///
     /// # Why it matters
     /// The data can be read and written, but the next failure may make it unreachable. While groups recover,
@@ -30,7 +32,7 @@ check! {
     /// # References
     /// Ceph: health code PG_DEGRADED, "Monitoring OSDs and PGs".
     "CEPH004" "pgs-degraded" Ceph,
-    needs: [Discovery, CephClusters, CephHealth, CephStatus, Pools, Nodes, OsdTree, Objects],
+    needs: [Discovery, CephClusters, CephHealth, CephStatus, Pools, Nodes, OsdTree, CrushRules, Objects],
     breaks: Copies,
 }
 
@@ -41,8 +43,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let cluster = facts.cluster()?;
     let mut blind = Vec::new();
-    let pools = known(facts.pools().settled()?, &mut blind);
-    let pools = pools.map(|pools| pools_of(code.details(), pools)).unwrap_or_default();
+    let all = known(facts.pools().settled()?, &mut blind).map(Vec::as_slice).unwrap_or_default();
+    let pools = pools_of(code.details(), all);
     let which = pool_names(&pools);
     let recovers = status.pgmap.pgs_by_state.iter().any(|state| is_recovering(&state.state_name));
     let summary = if recovers {
@@ -53,33 +55,73 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let remedy = if recovers {
         Remedy::advice(say!("wait for recovery, and take no more OSDs down until the placement groups are clean"))
     } else if status.osdmap.num_up_osds == status.osdmap.num_osds {
-        let remedy = Remedy::advice(say!(
-            "all OSDs are up, so compare the rule and the size of these pools with the OSDs that are in: where a copy has no place, add OSDs there or take those in that are out. Take no OSD down until the placement groups are clean"
-        ))
-        .command(ceph_command(cluster, "osd df tree"))
-        .command(ceph_command(cluster, "osd crush rule dump"));
-        match (status.osdmap.num_in_osds.is_some_and(|count| count < status.osdmap.num_osds), cluster.external) {
-            (true, _) => remedy.later("for an OSD that is out and healthy", &ceph_command(cluster, "osd in <id>")),
-            (false, false) => remedy.later("when new disks are in", &restart(&cluster.operator_ns)),
-            (false, true) => remedy,
-        }
+        let affected: Vec<&Pool> = all.iter().filter(|pool| pools.contains_key(pool.pool_name.as_str())).collect();
+        at_rest(facts, code, &affected)?
     } else {
         Remedy::advice(say!(
             "bring the OSDs back that are down, and take no more down until the placement groups are clean"
         ))
     };
-    let remedy = remedy.command(ceph_command(cluster, "status"));
+
     let severity = if is_planned(facts, status)? { Severity::Info } else { Severity::Warning };
     let finding = Finding::new(toned(code, severity), ObjectRef::cluster(cluster), summary, remedy)
         .at(places(&pools))
         .evidence([Evidence::ceph("health detail", &code.summary.message)])
-        .evidence(code.details().take(3).map(|detail| Evidence::ceph("health detail", detail)));
+        .evidence(code.details().take(3).map(|detail| Evidence::ceph("health detail", detail)))
+        .evidence([pg_states(status)]);
     let finding = if finding.severity > Severity::Info && is_slow(&status.pgmap) {
         tuned::blamed(facts, "PG_DEGRADED", finding.summary.clone(), None, finding)?
     } else {
         finding
     };
     Ok(Answered::judged(vec![finding]).blind(blind))
+}
+
+/// All OSDs are up and nothing is copied: the rules of these pools are held against the OSDs that are in.
+fn at_rest(facts: &Facts<'_>, code: &HealthCheck, pools: &[&Pool]) -> Result<Remedy, Gap> {
+    let cluster = facts.cluster()?;
+    let (tree, rules) = both(offered(facts.osd_tree()), offered(facts.crush_rules()))?;
+    let out = tree.into_iter().flat_map(OsdTree::osds).filter(|osd| osd.reweight == 0.0);
+    let out: Vec<i64> = out.map(|osd| osd.id).take(8).collect();
+    let copies = |pool: &&Pool| {
+        let rule = rules?.iter().find(|rule| rule.rule_id == pool.crush_rule)?;
+        Some(room(rule, tree?, pool.size)?.copies)
+    };
+    let short = pools.iter().find_map(|pool| Some((pool, copies(pool).filter(|copies| *copies < pool.size)?)));
+    let is_roomy = short.is_none() && !pools.is_empty() && pools.iter().all(|pool| copies(pool).is_some());
+    // `backfill_toofull` and `recovery_unfound` have health codes of their own.
+    let mut idle = code.details().filter(|detail| !detail.contains("toofull") && !detail.contains("unfound"));
+    let (way, when, commands) = match idle.find_map(pg_of).filter(|_| is_roomy) {
+        _ if !out.is_empty() && !is_roomy => (
+            say!("all OSDs are up, but some are out ({}): take in those that are healthy", names(out.iter().copied())),
+            "if it is healthy",
+            out.iter().map(|osd| ceph_command(cluster, &format!("osd in {osd}"))).collect(),
+        ),
+        Some(pg) => (
+            say!(
+                "all OSDs are up, and the rules have room for every copy: unset a flag that holds recovery, or let the groups peer anew"
+            ),
+            "if no flag holds recovery",
+            vec![ceph_command(cluster, &format!("pg repeer {pg}"))],
+        ),
+        None => (
+            match short {
+                Some((pool, copies)) => say!(
+                    "add OSDs: the rule of pool {} finds room for {} of its {} copies",
+                    pool.pool_name,
+                    copies,
+                    pool.size
+                ),
+                None => {
+                    say!("all OSDs are up: make room on those that are full, and add OSDs where a copy has no place")
+                }
+            },
+            "when new disks are in",
+            Vec::from_iter((!cluster.external).then(|| restart(&cluster.operator_ns))),
+        ),
+    };
+    let remedy = Remedy::advice(say!("{}. Take no OSD down until the placement groups are clean", way));
+    Ok(commands.iter().fold(remedy, |remedy, command: &String| remedy.later(when, command)))
 }
 
 /// Whether it will last more than half a day, or does not go on at all.

@@ -1,8 +1,8 @@
-use super::{ceph_command, mgr_unheard, old_pg_states, one_host, peering_hangs, places, pool_names, pools_of, toned};
+use super::{mgr_unheard, old_pg_states, one_host, peering_hangs, pg_states, places, pool_names, pools_of, toned};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::facts::{Facts, Gap, Settled, both, known};
-use crate::objects::ceph::{HealthCheck, Status};
+use crate::objects::ceph::HealthCheck;
 use crate::say;
 
 check! {
@@ -43,16 +43,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let pools = pools_of(code.details(), all);
     let severity = if only_peering(code) { Severity::Warning } else { Severity::Critical };
     let which = pool_names(&pools);
-    let remedy = Remedy::guided(say!(
+    let remedy = Remedy::advice(say!(
         "bring back the OSDs that hold the data; never mark an OSD lost or set min_size 1 instead"
-    ))
-    .command(ceph_command(cluster, "pg dump_stuck inactive"))
-    .command(ceph_command(cluster, "osd tree down"));
+    ));
     let summary = say!("data of {} cannot be reached: {}", which, code.summary.message);
     let finding = Finding::new(toned(code, severity), ObjectRef::cluster(cluster), summary, remedy)
         .at(places(&pools))
         .evidence(code.details().take(4).map(|detail| Evidence::ceph("health detail", detail)))
-        .evidence([states(status)]);
+        .evidence([pg_states(status)]);
     let finding = one_host::explain(facts, &pools, all, finding)?;
     let finding = peering_hangs::explain(facts, code, status, finding)?;
     Ok(Answered::judged(vec![mgr_unheard::explain(facts, status, finding)?]).blind(blind))
@@ -63,9 +61,4 @@ fn only_peering(code: &HealthCheck) -> bool {
     let message = &code.summary.message;
     let worse = ["inactive", "down", "stale", "unknown", "incomplete"];
     message.contains("peering") && !worse.iter().any(|state| message.contains(state))
-}
-
-fn states(status: &Status) -> Evidence {
-    let states = status.pgmap.pgs_by_state.iter().map(|state| format!("{} {}", state.count, state.state_name));
-    Evidence::ceph("status", states.collect::<Vec<_>>().join(", "))
 }

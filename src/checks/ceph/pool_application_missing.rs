@@ -1,7 +1,7 @@
 use std::collections::BTreeMap;
 
 use super::pool_users::users;
-use super::{ceph_command, toned};
+use super::{ceph_command, or_advice, toned};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::{Cluster, Facts, Gap};
@@ -42,10 +42,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     let mut blind = Vec::new();
     let users = users(facts, &mut blind)?;
-    let named = |detail: &'_ str| -> Option<String> {
-        Some(detail.split("application not enabled on pool '").nth(1)?.strip_suffix('\'')?.to_owned())
-    };
-    let pools: Vec<String> = code.details().filter_map(named).collect();
+    let named = code
+        .details()
+        .filter_map(|detail| detail.split_once("application not enabled on pool '")?.1.strip_suffix('\''));
+    let pools: Vec<&str> = named.collect();
     let severity = toned(code, Severity::Warning);
     if pools.is_empty() {
         return Ok(Answered::judged(vec![unnamed(cluster, code, severity)]).blind(blind));
@@ -60,7 +60,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// The code with no detail that could be read.
 fn unnamed(cluster: &Cluster, code: &HealthCheck, severity: Severity) -> Finding {
     let remedy = Remedy::proved(say!("find the pools without an application, and who uses them"))
-        .command(ceph_command(cluster, "osd pool ls detail"))
+        .later("to see which pools have none", &ceph_command(cluster, "osd pool ls detail"))
         .later("for each of them", &ceph_command(cluster, "osd pool application enable <pool> <application>"));
     let summary = say!("{}, and Ceph does not name them", code.summary.message);
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
@@ -82,8 +82,7 @@ fn finding(
     let (summary, remedy) = match all.as_slice() {
         [] if !sees_all => (
             say!("pool {} has no application, and not all that might use it could be read", pool),
-            Remedy::proved(say!("find out who uses the pool before an application is enabled"))
-                .command(ceph_command(cluster, &format!("osd pool application get {}", quoted(pool)))),
+            or_advice(Remedy::proved(say!("find out who uses the pool before an application is enabled"))),
         ),
         [(application, by)] => {
             let remedy = Remedy::proved(say!("enable the application {} on pool {}", application, pool))
@@ -116,10 +115,5 @@ fn finding(
         .detail(pool)
         .at([Place::Pool(pool.to_owned())])
         .evidence([Evidence::ceph("health detail", format!("application not enabled on pool '{pool}'"))])
-        .evidence(proofs.map(|proof| Evidence {
-            from: proof,
-            field: String::new(),
-            at: None,
-            excerpt: format!("pool {pool}"),
-        }))
+        .evidence(proofs.map(|from| Evidence { from, ..Evidence::ceph("", format!("pool {pool}")) }))
 }

@@ -1,8 +1,9 @@
 use std::collections::BTreeSet;
 
-use super::{ceph_command, raised, toned};
+use super::{ceph_command, or_advice, osds_of, raised, toned};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::osd::osd_capacity;
 use crate::facts::{Cluster, Facts, Gap};
 use crate::objects::ceph::{Health, HealthCheck};
 use crate::say;
@@ -36,17 +37,13 @@ const CODES: &[&str] = &["POOL_FULL", "POOL_NEAR_FULL", "POOL_NEARFULL", "POOL_B
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (cluster, health) = (facts.cluster()?, facts.ceph_health()?);
     let codes = raised(health, CODES);
-    let of = |quota: bool| {
-        let details = codes.iter().flat_map(|(code, check)| check.details().map(move |text| (*code, *check, text)));
-        details.filter(|(.., text)| is_of_quota(text) == quota).collect::<Vec<_>>()
-    };
-    let mut findings: Vec<Finding> =
-        [by_quota(cluster, &of(true)), no_space(cluster, health, &of(false))].into_iter().flatten().collect();
+    let details = codes.iter().flat_map(|(code, check)| check.details().map(move |text| (*code, *check, text)));
+    let (quota, space): (Vec<Told<'_>>, Vec<Told<'_>>) = details.partition(|(.., text)| is_of_quota(text));
     // Without details nobody knows which pools, and the code stands all the same.
-    if findings.is_empty() && !codes.is_empty() {
-        findings.extend(codes.iter().map(|(code, check)| bare(cluster, code, check)));
-    }
-    Ok(Answered::judged(findings))
+    let bare =
+        codes.iter().filter(|_| quota.is_empty() && space.is_empty()).map(|(code, check)| bare(cluster, code, check));
+    let findings = by_quota(cluster, &quota).into_iter().chain(no_space(cluster, health, &space)).chain(bare);
+    Ok(Answered::judged(findings.collect()))
 }
 
 /// `pool 'kube' is full (running out of quota)`, and `pool 'kube' has 95 GiB (max 100 GiB)` of one that comes near it.
@@ -72,9 +69,7 @@ fn pools<'h>(told: &[Told<'h>]) -> BTreeSet<&'h str> {
 }
 
 fn by_quota(cluster: &Cluster, told: &[Told<'_>]) -> Option<Finding> {
-    if told.is_empty() {
-        return None;
-    }
+    told.first()?;
     let names = pools(told);
     let summary =
         say!("the quota of pool {} is used up or nearly so", names.iter().copied().collect::<Vec<_>>().join(", "));
@@ -87,23 +82,17 @@ fn by_quota(cluster: &Cluster, told: &[Told<'_>]) -> Option<Finding> {
 }
 
 fn no_space(cluster: &Cluster, health: &Health, told: &[Told<'_>]) -> Option<Finding> {
-    if told.is_empty() {
-        return None;
-    }
+    told.first()?;
     let names = pools(told);
     let shown = names.iter().take(4).copied().collect::<Vec<_>>().join(", ");
     let summary = match names.len() {
         0..=4 => say!("pools run out of space on their OSDs: {}", shown),
         all => say!("pools run out of space on their OSDs: {} and {} more", shown, all - 4),
     };
-    let remedy = Remedy::proved(say!("give the OSDs room: delete data, add OSDs, or let the balancer spread it"))
-        .command(ceph_command(cluster, "osd df tree"));
+    let remedy = Remedy::proved(say!("give the OSDs room: delete data, add OSDs, or let the balancer spread it"));
     // The OSDs that are full are where the space is lacking.
-    let full = raised(health, &["OSD_FULL", "OSD_BACKFILLFULL", "OSD_NEARFULL"]);
-    let osds = full.iter().flat_map(|(_, check)| check.details()).filter_map(|detail| detail.split_whitespace().next());
-    let osds: Vec<Place> =
-        osds.filter(|osd| osd.starts_with("osd.")).map(|osd| Place::Daemon(osd.to_owned())).collect();
-    Some(finding(cluster, "space", summary, remedy, told).at(osds))
+    let osds = raised(health, osd_capacity::CODES).into_iter().flat_map(|(_, check)| osds_of(check));
+    Some(finding(cluster, "space", summary, or_advice(remedy), told).at(osds.map(|osd| Place::daemon("osd", osd))))
 }
 
 fn bare(cluster: &Cluster, code: &str, check: &HealthCheck) -> Finding {

@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 
 use super::crowded::{buckets, crowded};
 use super::pool_users::users;
-use super::{ceph_command, is_being_made, raised};
+use super::{ceph_command, is_being_made, of_codes, or_advice, raised};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::osd::crush_name;
@@ -55,7 +55,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::passed().blind(blind));
     }
     if !cluster.external && is_being_made(facts)? {
-        return Ok(Answered::judged(still_few(cluster, health).into_iter().collect()));
+        let few =
+            too_few(cluster, health, &say!("the OSDs are still being made"), say!("wait until all hosts have theirs"));
+        return Ok(Answered::judged(few.into_iter().collect()));
     }
     let ceph = both(facts.pools(), both(facts.crush_rules(), facts.osd_tree()));
     let kube = both(facts.nodes().settled(), facts.ceph_cluster().settled());
@@ -88,6 +90,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
                 }
             };
             let mut finding = finding.at(places_left(nodes, tree, &room));
+            finding.remedy = or_advice(finding.remedy);
             finding.severity = if is_muted { Severity::Info } else { finding.severity };
             findings.push(finding);
             all_fit = false;
@@ -96,7 +99,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
     }
     if all_fit {
-        findings.extend(too_few(cluster, health));
+        let remedy = say!(
+            "add OSDs, or set osd_pool_default_size to what this cluster has room for, in spec.cephConfig or the ConfigMap rook-config-override"
+        );
+        findings.extend(too_few(
+            cluster,
+            health,
+            &say!("a new pool of the default size would not fit; existing pools do"),
+            remedy,
+        ));
     } else {
         blind.extend(unseen);
     }
@@ -114,37 +125,17 @@ fn are_mixed(versions: &Versions) -> bool {
     versions.0.get("overall").is_some_and(|overall| overall.len() > 1)
 }
 
-/// Every pool fits, and one made with the default size would not.
-fn too_few(cluster: &Cluster, health: &Health) -> Option<Finding> {
-    let summary = say!("a new pool of the default size would not fit; existing pools do");
-    let remedy = Remedy::advice(say!(
-        "add OSDs, or set osd_pool_default_size to what this cluster has room for, in spec.cephConfig or the ConfigMap rook-config-override"
-    ));
-    few(cluster, health, &summary, remedy)
-}
-
-/// The cluster is being made.
-fn still_few(cluster: &Cluster, health: &Health) -> Option<Finding> {
-    few(
-        cluster,
-        health,
-        &say!("the OSDs are still being made"),
-        Remedy::advice(say!("wait until all hosts have theirs")),
-    )
-}
-
-fn few(cluster: &Cluster, health: &Health, what: &Text, remedy: Remedy) -> Option<Finding> {
+/// TOO_FEW_OSDS, where no pool suffers from it.
+fn too_few(cluster: &Cluster, health: &Health, what: &Text, remedy: Text) -> Option<Finding> {
     let check = health.checks.get(TOO_FEW)?;
     let summary = say!("{}: {}", what, check.summary.message);
-    let remedy = remedy.command(ceph_command(cluster, "osd tree"));
-    let evidence = Evidence::ceph("health detail", format!("{TOO_FEW}: {}", check.summary.message));
-    Some(Finding::info(ObjectRef::cluster(cluster), summary, remedy).detail(TOO_FEW).evidence([evidence]))
+    Some(of_codes(cluster, Severity::Info, &[(TOO_FEW, check)], summary, Remedy::advice(remedy)).detail(TOO_FEW))
 }
 
 /// How many copies a rule finds room for, on how many buckets of which kind.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Room<'r> {
-    copies: usize,
+    pub copies: usize,
     buckets: usize,
     domain: &'r str,
     /// Those that may hold a copy.
@@ -222,6 +213,12 @@ fn other_class<'t>(rule: &'t CrushRule, tree: &'t OsdTree, room: &Room<'_>) -> O
     Some(OtherClass { osds, bucket, wanted })
 }
 
+/// The commands that give an OSD another device class.
+pub(crate) fn set_class(cluster: &Cluster, osd: i64, class: &str) -> String {
+    let off = ceph_command(cluster, &format!("osd crush rm-device-class osd.{osd}"));
+    format!("{off} && {}", ceph_command(cluster, &format!("osd crush set-device-class {} osd.{osd}", quoted(class))))
+}
+
 fn of_other_class(cluster: &Cluster, pool: &Pool, rule: &CrushRule, other: &OtherClass<'_>) -> Finding {
     let OtherClass { osds, bucket, wanted } = other;
     let classes = || osds.iter().map(|osd| format!("osd.{} ({})", osd.id, osd.device_class));
@@ -236,14 +233,9 @@ fn of_other_class(cluster: &Cluster, pool: &Pool, rule: &CrushRule, other: &Othe
         "if one of these OSDs has a disk of class {}, give the OSD that class again (Ceph guesses it when an OSD is recreated); Ceph then makes the missing copies. Otherwise add such a disk on {}, or set another deviceClass in the resource that owns the pool",
         wanted,
         bucket
-    ))
-    .command(ceph_command(cluster, "osd tree"));
+    ));
     let remedy = osds.iter().take(3).fold(remedy, |remedy, osd| {
-        let id = osd.id;
-        let when = format!("only if the disk of osd.{id} is {wanted}");
-        let off = ceph_command(cluster, &format!("osd crush rm-device-class osd.{id}"));
-        let on = ceph_command(cluster, &format!("osd crush set-device-class {wanted} osd.{id}"));
-        remedy.later(&when, &format!("{off} && {on}"))
+        remedy.later(&format!("only if the disk of osd.{} is {wanted}", osd.id), &set_class(cluster, osd.id, wanted))
     });
     let said = format!("size {}, min_size {}, crush_rule {}", pool.size, pool.min_size, rule.rule_name);
     let seen = Evidence::ceph("osd tree", format!("{bucket}: {}", classes().collect::<Vec<_>>().join(", ")));
@@ -261,56 +253,46 @@ fn unplaceable(
     object: Option<&CephCluster>,
 ) -> Finding {
     let Room { copies, buckets: count, domain, osds } = room;
-    let summary = say!(
-        "pool {} stays undersized even with healthy OSDs: it needs {} copies, each on a different {}, but its rule finds room for {}",
-        pool.pool_name,
-        pool.size,
-        domain,
-        copies
-    );
-    let remedy = Remedy::proved(say!(
-        "add OSDs on more buckets of kind {}, or give the pool fewer copies or another failure domain in the resource that owns it",
-        domain
-    ));
+    let (name, size) = (&pool.pool_name, pool.size);
     let (summary, remedy) = if pool.erasure_code_profile.is_empty() {
-        (summary, remedy)
+        (
+            say!(
+                "pool {} stays undersized even with healthy OSDs: it needs {} copies, each on a different {}, but its rule finds room for {}",
+                name,
+                size,
+                domain,
+                copies
+            ),
+            say!(
+                "add OSDs on more buckets of kind {}, or give the pool fewer copies or another failure domain in the resource that owns it",
+                domain
+            ),
+        )
     } else {
         (
             say!(
                 "pool {} is erasure coded into {} chunks, each for a different {}, but its rule finds room for {}",
-                pool.pool_name,
-                pool.size,
+                name,
+                size,
                 domain,
                 copies
             ),
-            Remedy::proved(say!(
+            say!(
                 "add OSDs on more buckets of kind {}. Or make the pool anew, as its chunks cannot be changed: with fewer dataChunks and codingChunks, or with failureDomain: osd, in the resource that owns it",
                 domain
-            )),
+            ),
         )
     };
-    let (summary, remedy) = match crowded(pool, tree, osds, domain, object) {
-        Some((summary, spread)) => (summary, spread.unwrap_or(remedy)),
-        None => (summary, remedy),
-    };
-    let remedy = remedy
-        .command(ceph_command(cluster, "osd tree"))
-        .command(ceph_command(cluster, &format!("osd crush rule dump {}", quoted(&rule.rule_name))));
+    let (summary, spread) = crowded(cluster, pool, tree, osds, domain, object).unwrap_or((summary, None));
     let names: Vec<&str> = buckets(tree, osds, domain).into_iter().take(4).collect();
     let named = if names.is_empty() { String::new() } else { format!(": {}", names.join(", ")) };
+    let said = [
+        format!("size {size}, min_size {}, crush_rule {}", pool.min_size, rule.rule_name),
+        format!("{count} buckets of kind {domain} have OSDs for it{named}"),
+    ];
     // Below min_size nothing is written.
     let severity = if *copies < pool.min_size { Severity::Critical } else { Severity::Warning };
-    finding(
-        cluster,
-        pool,
-        severity,
-        summary,
-        remedy,
-        &[
-            format!("size {}, min_size {}, crush_rule {}", pool.size, pool.min_size, rule.rule_name),
-            format!("{count} buckets of kind {domain} have OSDs for it{named}"),
-        ],
-    )
+    finding(cluster, pool, severity, summary, spread.unwrap_or(Remedy::proved(remedy)), &said)
 }
 
 /// With the command that asks for as many copies as there is room for. A single one is never offered.
@@ -338,10 +320,13 @@ fn strict(cluster: &Cluster, pool: &Pool, stops: bool) -> Finding {
         pool.pool_name,
         pool.size
     );
-    let remedy = Remedy::proved(say!("lower min_size by one, unless somebody wants it so")).command(ceph_command(
-        cluster,
-        &format!("osd pool set {} min_size {}", quoted(&pool.pool_name), pool.size - 1),
-    ));
+    let lower = ceph_command(cluster, &format!("osd pool set {} min_size {}", quoted(&pool.pool_name), pool.size - 1));
+    let remedy = Remedy::proved(say!("lower min_size by one, unless somebody wants it so"));
+    let remedy = if pool.size > 2 {
+        remedy.command(lower)
+    } else {
+        remedy.later("if writes to a single copy are acceptable", &lower)
+    };
     let severity = if stops { Severity::Warning } else { Severity::Info };
     finding(cluster, pool, severity, summary, remedy, &[format!("size {}, min_size {}", pool.size, pool.min_size)])
 }

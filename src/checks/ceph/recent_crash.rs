@@ -52,7 +52,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
         let remedy = || {
             Remedy::guided(say!("read the report and archive it once it is understood"))
-                .command(ceph_command(cluster, "crash ls-new"))
+                .later("to read them, with an id that ceph crash ls lists", &ceph_command(cluster, "crash info <id>"))
                 .command(ceph_command(cluster, "crash archive-all"))
         };
         let object = ObjectRef::cluster(cluster);

@@ -2,7 +2,7 @@ use jiff::SignedDuration;
 
 use super::serving::lettered;
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, quote};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::opr::{OPERATOR, older, operator_log};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, Select, Settled, Unknown, both, known};
@@ -45,14 +45,6 @@ check! {
 const CURRENT: SignedDuration = SignedDuration::from_mins(20);
 /// Clients that are refused try again and again.
 const LATELY: SignedDuration = SignedDuration::from_hours(1);
-/// What a gateway says of its certificate as it gives up.
-const REFUSED: &[&str] = &[
-    "failed to use ssl_certificate=",
-    "failed to add ssl_private_key=",
-    "no ssl_certificate configured for ssl",
-    "ssl_private_key was not found",
-];
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = facts.cluster()?.ns.as_str();
     let stores = facts.list::<ObjectStore>(Some(ns), Select::all())?;
@@ -78,13 +70,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             rows.iter().filter(|row| of_store(row) && !row.is_well() && !row.is_replaced()).collect();
         let logs = facts.each(down.clone(), |facts, row| facts.log(&row.ns, &row.name, "rgw"))?;
         let told = lacking(&down, &mounts)
-            .or_else(|| logs.seen.iter().find_map(|(row, log)| quote(&row.ns, &row.name, "rgw", log, REFUSED)))
+            .or_else(|| logs.seen.iter().find_map(|(row, log)| given_up(row, log)))
             .or_else(|| untrusted(facts, store, &failures, log))
             .or_else(|| tried(store));
         let serving = rows.iter().find(|row| of_store(row) && row.is_well()).filter(|_| told.is_none());
         let served = facts.each(serving, |facts, row| facts.log(&row.ns, &row.name, "rgw"))?;
         let told = told.or_else(|| served.seen.iter().find_map(|(row, log)| refused_by_clients(facts, row, log)));
-        findings.extend(told.map(|told| finding(store, told)));
+        findings.extend(told.and_then(|told| finding(store, told)));
         blind.extend(served.blind);
         // A gateway that has no container yet has no log either, and its mount tells.
         blind.extend(logs.blind);
@@ -101,6 +93,12 @@ fn lacking(down: &[&PodRow], mounts: &[&Event]) -> Option<Evidence> {
         lacks && message.contains("rook-ceph-rgw-cert") && down.iter().any(about)
     };
     mounts.iter().filter(is_it).max_by_key(|event| event.last_seen()).map(|event| Evidence::event(event))
+}
+
+/// What a gateway says of its certificate as it gives up.
+fn given_up(row: &PodRow, log: &Log) -> Option<Evidence> {
+    let line = log.lines.iter().rev().find(|line| Step::GatewayStart.failure(&line.text).is_some())?;
+    Some(Evidence::log(&row.ns, &row.name, "rgw", line))
 }
 
 /// The operator that does not trust, or cannot find, the certificate of this store.
@@ -143,28 +141,16 @@ fn tried(store: &ObjectStore) -> Option<Evidence> {
     refuses.then(|| Evidence::field(&object, "status.bucketStatus.details", &status.details))
 }
 
-fn finding(store: &ObjectStore, told: Evidence) -> Finding {
+fn finding(store: &ObjectStore, told: Evidence) -> Option<Finding> {
     let object = ObjectRef::of::<ObjectStore>(&store.metadata);
-    let (ns, name) = (&object.namespace, &object.name);
-    let failure = Step::GatewayCertificate.failure(&told.excerpt);
-    let severity = if failure.is_some_and(|failure| failure.serves) { Severity::Warning } else { Severity::Critical };
-    let (why, fix) = match failure {
-        Some(failure) => (failure.why(), failure.cure()),
-        None => (
-            say!("a gateway cannot use its certificate, and does not start"),
-            say!("check that certificate and key match and are complete"),
-        ),
-    };
-    let summary = say!("object store {}: {}", name, why);
-    let secret = store.spec.gateway.ssl_certificate_ref.as_str();
-    let look = if secret.is_empty() {
-        format!("kubectl -n {ns} get cephobjectstore {name} -o jsonpath='{{.spec.gateway}}'")
-    } else {
-        format!("kubectl -n {ns} describe secret {}", crate::shell::quoted(secret))
-    };
+    let (ns, name, secret) = (&object.namespace, &object.name, &store.spec.gateway.ssl_certificate_ref);
+    let failure =
+        Step::GatewayStart.failure(&told.excerpt).or_else(|| Step::GatewayCertificate.failure(&told.excerpt))?;
+    let severity = if failure.serves { Severity::Warning } else { Severity::Critical };
+    let summary = say!("object store {}: {}", name, failure.why());
     let restart = format!("kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={name}");
-    let remedy = Remedy::guided(fix).command(look).command(restart);
+    let remedy = Remedy::guided(failure.cure()).command(restart);
     let reference =
         Evidence::field(&object, "spec.gateway.sslCertificateRef", if secret.is_empty() { "none" } else { secret });
-    Finding::new(severity, object, summary, remedy).since(told.at).evidence([told, reference])
+    Some(Finding::new(severity, object, summary, remedy).since(told.at).evidence([told, reference]))
 }

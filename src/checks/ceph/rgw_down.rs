@@ -1,10 +1,9 @@
 use jiff::SignedDuration;
 
-use super::serving::{Serving, lettered, serving};
+use super::serving::{Serving, lettered, serving, without_pod};
 use super::{gateway_port, is_being_made, pg_limit};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::net::last_words;
 use crate::checks::opr::multisite::failing_from;
 use crate::checks::opr::{older, operator_object};
 use crate::facts::{Facts, Gap, Select, Settled, both, kinds};
@@ -32,8 +31,8 @@ check! {
     /// (tracker 79698).
     ///
     /// # Fix
-    /// Bring the pods back: their events and log name what is missing. If no gateway was ever deployed, follow
-    /// the operator's error about the store, and give it the zone that it names.
+    /// Bring the pods back, by the reason that the finding quotes from their events and log. If no gateway was ever deployed,
+    /// follow the operator's error about the store, and give it the zone that it names.
     ///
     /// # References
     /// Rook: CRDs/Object-Storage/ceph-object-store-crd, ceph-object-multisite. Ceph: src/rgw/rgw_appmain.cc,
@@ -45,10 +44,6 @@ check! {
 
 /// The operator makes pools, realm and zone before the first gateway.
 const MAKING: SignedDuration = SignedDuration::from_mins(15);
-/// What a gateway says when it gives up.
-const WORDS: &[&str] =
-    &["Couldn't init storage provider (RADOS)", "Cannot find zone id=", "Initialization timeout, failed to initialize"];
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = facts.cluster()?.ns.as_str();
     let (stores, rows) = both(facts.list::<ObjectStore>(Some(ns), Select::all()), facts.rgw_pods())?;
@@ -68,40 +63,26 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             None if is_made && older(facts, store.metadata.creation_timestamp, MAKING) => {
                 findings.push(absent(facts, store)?);
             }
-            Some(gateways) if !gateways.down.is_empty() => findings.push(down(facts, store, gateways)?),
-            _ => {}
+            Some(gateways) => findings.extend(down(facts, store, gateways)?),
+            None => {}
         }
     }
     Ok(Answered::judged(findings).blind(blind))
 }
 
-fn down(facts: &Facts<'_>, store: &ObjectStore, gateways: &Serving<'_>) -> Result<Finding, Gap> {
-    let object = ObjectRef::of::<ObjectStore>(&store.metadata);
-    let (ns, name) = (&object.namespace, &object.name);
-    let (severity, summary) = if gateways.well == 0 {
-        (Severity::Critical, say!("object store {} is not served: {}", name, gateways.how()))
-    } else {
-        let (well, pods) = (gateways.well, gateways.pods);
-        (Severity::Warning, say!("{} of {} gateways of object store {} serve: {}", well, pods, name, gateways.how()))
+fn down(facts: &Facts<'_>, store: &ObjectStore, gateways: &Serving<'_>) -> Result<Option<Finding>, Gap> {
+    let (name, how) = (&store.metadata.name, gateways.how());
+    let (severity, summary) = match gateways.well {
+        0 => (Severity::Critical, say!("object store {} is not served: {}", name, how)),
+        well => {
+            (Severity::Warning, say!("{} of {} gateways of object store {} serve: {}", well, gateways.pods, name, how))
+        }
     };
-    let mut remedy = Remedy::guided(say!("bring the gateways back: their events and log name what is missing"));
-    let mut said = None;
-    if let Some((row, pod)) = gateways.down.first() {
-        remedy = remedy
-            .command(format!("kubectl -n {ns} describe pod {}", row.name))
-            .command(format!("kubectl -n {ns} logs {} -c rgw --tail=50", row.name));
-        said = last_words(facts, pod, "rgw", WORDS)?;
-    }
-    let finding = Finding::new(severity, object, summary, remedy)
-        .also(gateways.objects())
-        .at(gateways.places())
-        .since(gateways.down.iter().filter_map(|(_, pod)| pod.unready_since()).min())
-        .evidence(gateways.evidence())
-        .evidence(said);
-    match gateways.down.first() {
-        Some((_, pod)) => gateway_port::explain(facts, store, pod, finding),
-        None => Ok(finding),
-    }
+    let finding = gateways.finding(severity, Some(ObjectRef::of::<ObjectStore>(&store.metadata)), summary);
+    finding
+        .zip(gateways.down.first())
+        .map(|(found, (_, pod))| gateway_port::explain(facts, store, pod, found))
+        .transpose()
 }
 
 fn absent(facts: &Facts<'_>, store: &ObjectStore) -> Result<Finding, Gap> {
@@ -109,36 +90,32 @@ fn absent(facts: &Facts<'_>, store: &ObjectStore) -> Result<Finding, Gap> {
     let (ns, name, zone) = (&object.namespace, &object.name, &store.spec.zone.name);
     // The zone only explains: the gateways are missing in any case.
     let zone_is_absent = !zone.is_empty() && matches!(facts.object::<ObjectZone>(ns, zone).settled()?, Ok(None));
-    let refused = pg_limit::of_store(facts, name)?;
     let deployment = format!("rook-ceph-rgw-{name}-a");
-    let mut more = Vec::new();
-    let (summary, remedy) = if let Some((why, remedy, evidence)) = refused {
-        more = evidence;
-        (why, remedy)
+    let finding = if let Some(refused) = pg_limit::of_store(facts, name)? {
+        let summary = say!(
+            "object store {} has no gateway: Ceph refuses one of its pools, as the OSDs would have too many placement groups",
+            name
+        );
+        let finding = Finding::critical(object.clone(), summary, pg_limit::remedy(facts.cluster()?));
+        pg_limit::with_load(facts, finding.evidence([refused]))?
     } else if zone_is_absent {
         let summary =
             say!("object store {} has no gateway: its zone {} does not exist as a CephObjectZone", name, zone);
-        let remedy = Remedy::guided(say!("create the CephObjectZone {}, or name the right one in spec.zone", zone));
         let other = r#"--type merge -p '{"spec":{"zone":{"name":"<zone>"}}}'"#;
-        let remedy =
-            remedy.later("if the name is wrong", &format!("kubectl -n {ns} patch cephobjectstore {name} {other}"));
-        (summary, remedy.command(format!("kubectl -n {ns} get cephobjectzones,cephobjectzonegroups,cephobjectrealms")))
+        let remedy = Remedy::guided(say!("create the CephObjectZone {}, or name the right one in spec.zone", zone))
+            .later("if the name is wrong", &format!("kubectl -n {ns} patch cephobjectstore {name} {other}"));
+        Finding::critical(object.clone(), summary, remedy)
     } else {
+        let (remedy, replicas) = without_pod(facts, ns, &deployment)?;
         let summary = say!("object store {} has no gateway: there is no RGW pod", name);
-        let remedy =
-            Remedy::guided(say!("see whether its Deployment is scaled to 0, and what the operator says of the store"));
-        let remedy = remedy
-            .later("if it is scaled to 0", &format!("kubectl -n {ns} scale deployment {deployment} --replicas=1"));
-        (summary, remedy.command(format!("kubectl -n {ns} get deployment {deployment}")))
+        Finding::critical(object.clone(), summary, remedy).evidence(replicas)
     };
     let phase = if store.status.phase.is_empty() { "none" } else { store.status.phase.as_str() };
-    let evidence = Evidence::field(&object, "status.phase", phase);
-    let count = Evidence::field(&object, "pods app=rook-ceph-rgw", "none");
-    let remedy = remedy.command(format!("kubectl -n {ns} describe cephobjectstore {name}"));
-    let finding = Finding::critical(object.clone(), summary, remedy)
-        .also([ObjectRef::new(kinds::DEPLOYMENT, ns, &deployment), operator_object(facts)?])
-        .evidence(more)
-        .evidence([count, evidence]);
+    let finding =
+        finding.also([ObjectRef::new(kinds::DEPLOYMENT, ns, &deployment), operator_object(facts)?]).evidence([
+            Evidence::field(&object, "pods app=rook-ceph-rgw", "none"),
+            Evidence::field(&object, "status.phase", phase),
+        ]);
     let above = if zone.is_empty() { Vec::new() } else { failing_from(facts, ns, zone)? };
     Ok(if above.is_empty() { finding } else { finding.waits_for(above) })
 }

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::ceph_command;
+use super::{ceph_command, offered};
 use crate::check::{Evidence, Finding, Remedy};
-use crate::facts::{Facts, Gap, Settled, both};
+use crate::facts::{Facts, Gap, both};
 use crate::objects::ceph::CrushRule;
 use crate::say;
 use crate::shell::quoted;
@@ -25,11 +25,9 @@ pub(crate) fn explain(facts: &Facts<'_>, error: &str, finding: Finding) -> Resul
     if !is_refused(error) {
         return Ok(finding);
     }
-    let (rules, pools) = match both(facts.crush_rules().settled(), facts.pools().settled()) {
-        Err(Gap::NotOffered(_)) => return Ok(finding),
-        read => read?,
+    let (Some(rules), Some(pools)) = both(offered(facts.crush_rules()), offered(facts.pools()))? else {
+        return Ok(finding);
     };
-    let (Ok(rules), Ok(pools)) = (rules, pools) else { return Ok(finding) };
     if rules.len() < MOST {
         return Ok(finding);
     }

@@ -3,13 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::{Evidence, ObjectRef, Place};
+use super::offered;
+use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::net::{crashing, daemon_place, is_down, status_evidence};
 use crate::checks::node::daemon_of;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Unknown};
+use crate::facts::{Facts, Gap, Unknown, kinds};
 use crate::lang::{Listed, listed};
-use crate::objects::kube::Pod;
+use crate::objects::kube::{Deployment, Pod};
 use crate::say;
 
 /// The pods of one service that no other stands in for.
@@ -58,16 +59,39 @@ pub(super) fn lettered<'s>(row: &'s PodRow, prefix: &str) -> Option<&'s str> {
     Some(row.daemon_id(prefix)?.rsplit_once('-')?.0)
 }
 
-impl Serving<'_> {
-    pub fn objects(&self) -> impl Iterator<Item = ObjectRef> {
-        self.down.iter().map(|(_, pod)| ObjectRef::pod(pod))
-    }
+/// A service without any pod, which somebody may have switched off. What the operator says of it is read on.
+pub(super) fn without_pod(facts: &Facts<'_>, ns: &str, deployment: &str) -> Result<(Remedy, Option<Evidence>), Gap> {
+    let scale = format!("kubectl -n {ns} scale deployment {deployment} --replicas=1");
+    let start = Remedy::guided(say!("scale the Deployment {} up again, if it was not stopped on purpose", deployment));
+    let read = offered(facts.object::<Deployment>(ns, deployment))?;
+    let replicas = read.flatten().map(|it| it.spec.replicas.unwrap_or(1));
+    let remedy = match (read, replicas) {
+        (None, _) => start.later("if it is scaled to 0", &scale),
+        (_, Some(0)) => start.later("if no maintenance is going on", &scale),
+        _ => Remedy::advice(say!(
+            "repair what keeps the Deployment {} from being made, or from making its pod",
+            deployment
+        )),
+    };
+    let object = ObjectRef::new(kinds::DEPLOYMENT, ns, deployment);
+    Ok((remedy, replicas.map(|replicas| Evidence::field(&object, "spec.replicas", replicas))))
+}
 
-    pub fn places(&self) -> impl Iterator<Item = Place> {
-        self.down.iter().flat_map(|(row, pod)| {
-            let node = (!row.node.is_empty()).then(|| Place::node(&row.node));
-            [node, daemon_of(row), daemon_place(pod)].into_iter().flatten()
-        })
+impl Serving<'_> {
+    /// Tells of the pods that are down. Why they are is read on in their states, events and logs.
+    pub fn finding(&self, severity: Severity, service: Option<ObjectRef>, summary: Text) -> Option<Finding> {
+        const SHOWN: usize = 4;
+        let mut objects = service.into_iter().chain(self.down.iter().map(|(_, pod)| ObjectRef::pod(pod)));
+        let places =
+            self.down.iter().flat_map(|(row, pod)| [Some(Place::node(&row.node)), daemon_of(row), daemon_place(pod)]);
+        let lines = self.down.iter().take(SHOWN).flat_map(|(row, pod)| {
+            [Some(Evidence::pod_row(row, &row.ns)), crashing(pod).map(|status| status_evidence(pod, status))]
+        });
+        let remedy =
+            Remedy::advice(say!("repair what keeps the pods from being Ready; they then serve again by themselves"));
+        let finding = Finding::new(severity, objects.next()?, summary, remedy).also(objects).at(places.flatten());
+        let since = self.down.iter().filter_map(|(_, pod)| pod.unready_since()).min();
+        (!self.down.is_empty()).then(|| finding.since(since).evidence(lines.flatten()))
     }
 
     /// How its pods fail: `rook-ceph-rgw-objects-a-… crashes`.
@@ -78,14 +102,6 @@ impl Serving<'_> {
             None => say!("{} is not Ready", row.name),
         };
         listed(self.down.iter().map(one))
-    }
-
-    pub fn evidence(&self) -> impl Iterator<Item = Evidence> {
-        const SHOWN: usize = 4;
-        self.down.iter().take(SHOWN).flat_map(|(row, pod)| {
-            let ended = crashing(pod).map(|status| status_evidence(pod, status));
-            [Some(Evidence::pod_row(row, &row.ns)), ended].into_iter().flatten()
-        })
     }
 }
 

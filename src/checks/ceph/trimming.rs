@@ -1,6 +1,6 @@
 //! Why the space of deleted snapshots is not freed: nobody may trim, or nobody does.
 
-use super::{ceph_command, tuned};
+use super::{ceph_command, or_advice, pg_states, tuned};
 use crate::check::{Evidence, Finding, Remedy};
 use crate::facts::{Facts, Gap, Settled};
 use crate::objects::ceph::{Health, Status};
@@ -42,11 +42,7 @@ pub(super) fn explain(facts: &Facts<'_>, health: &Health, finding: Finding) -> R
     let remedy = Remedy::proved(say!(
         "let the PGs with a queue peer anew (ceph pg repeer), or restart the OSDs one by one, each time with all PGs clean: they then go on trimming. Upgrade Ceph to the newest patch release, as it is a bug if they stop again"
     ));
-    let remedy = match longest(&finding) {
-        Some(pg) => remedy.command(ceph_command(cluster, &format!("pg repeer {pg}"))),
-        None => remedy.command(ceph_command(cluster, "health detail")),
-    };
-    let states = status.pgmap.pgs_by_state.iter().map(|state| format!("{} {}", state.count, state.state_name));
-    let states = Evidence::ceph("status", states.collect::<Vec<_>>().join(", "));
-    Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence([states]))
+    let repeer = longest(&finding).map(|pg| ceph_command(cluster, &format!("pg repeer {pg}")));
+    let remedy = or_advice(repeer.into_iter().fold(remedy, Remedy::command));
+    Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence([pg_states(status)]))
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::ceph_command;
+use super::{ceph_command, offered};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::facts::{Facts, Gap, Settled, kinds};
 use crate::knowledge::{Choice, Mclock, Product, Versions, Words, choices, version};
@@ -54,11 +54,7 @@ pub(crate) fn blamed(
     if facts.is_without_rook() || facts.cluster()?.external {
         return Ok(finding);
     }
-    let read = match facts.ceph_options().settled() {
-        Err(Gap::NotOffered(_)) => return Ok(finding),
-        read => read?,
-    };
-    let Ok(central) = read else { return Ok(finding) };
+    let Some(central) = offered(facts.ceph_options())? else { return Ok(finding) };
     let file = facts.object::<ConfigMap>(&facts.cluster()?.ns, OVERRIDE).settled()?.ok().flatten();
     let file = file.map(|map| of_file(map.data.get("config").map_or("", String::as_str))).unwrap_or_default();
     let spec = &facts.ceph_cluster()?.spec.all;
@@ -218,14 +214,11 @@ fn told(facts: &Facts<'_>, broken: Text, found: &[Blamed<'_>], finding: Finding)
         }
     });
     let mut remedy = Remedy::proved(say!("{}", clauses(ways)));
-    let in_spec: Vec<Value> = found
-        .iter()
-        .filter(|one| one.by == By::Cluster)
-        .map(|one| {
-            let path = format!("/spec/cephConfig/{}/{}", one.set.section, one.set.name.replace('/', "~1"));
-            serde_json::json!({"op": "remove", "path": path})
-        })
-        .collect();
+    let in_spec = found.iter().filter(|one| one.by == By::Cluster).map(|one| {
+        let path = format!("/spec/cephConfig/{}/{}", one.set.section, one.set.name.replace('/', "~1"));
+        serde_json::json!({"op": "remove", "path": path})
+    });
+    let in_spec: Vec<Value> = in_spec.collect();
     if !in_spec.is_empty() {
         let patch = Value::Array(in_spec);
         remedy = remedy.command(format!("kubectl -n {ns} patch cephcluster {name} --type=json -p '{patch}'"));

@@ -1,13 +1,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::prepare_jobs::{behind_others, is_of, is_wanted, of_few, short};
-use super::prepare_log::{CEPH_DISK, Device, PrepareLog, Verdict, disk_of, parse};
+use super::prepare_log::{self, CEPH_DISK, Device, PrepareLog, Verdict, disk_of, parse};
 use super::{by_osd, claimed_device, old_numbers, own_fsid};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::ceph::edit_cluster;
+use crate::checks::opr;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
-use crate::lang::{Listed, Words, clauses, listed};
+use crate::knowledge::Step;
+use crate::lang::{Listed, clauses, listed};
 use crate::objects::rook::Storage;
 use crate::say;
 use crate::shell::quoted;
@@ -44,6 +47,9 @@ check! {
     needs: [Discovery, CephClusters, PreparePods, OsdPods, Logs, Objects, StorageClasses, CephStatus],
     breaks: Selection,
 }
+
+/// The reason of ceph-volume for an empty disk that hangs on a bus which it does not like.
+const BUS: &str = "id_bus";
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
@@ -142,7 +148,6 @@ fn are_many(log: &PrepareLog<'_>) -> bool {
 }
 
 fn finding(cluster: &Cluster, pod: &PodRow, log: &PrepareLog<'_>, severity: Severity) -> Option<Finding> {
-    let ns = &cluster.ns;
     let asked: Vec<&Device<'_>> = log.devices.iter().filter(|device| log.is_asked(device)).collect();
     if asked.is_empty() {
         return None;
@@ -158,22 +163,14 @@ fn finding(cluster: &Cluster, pod: &PodRow, log: &PrepareLog<'_>, severity: Seve
     let is_rejected = asked.iter().any(|device| matches!(device.verdict, Verdict::Rejected(_)));
     let remedy = if is_rejected { Remedy::guided(remedy) } else { Remedy::proved(remedy) };
     let remedy = remedy
-        .command(format!("kubectl -n {ns} logs {} -c provision | grep skipping", pod.name))
         .command(format!("lsblk -f {}  # on {}", paths.join(" "), pod.node))
-        .command(format!("kubectl -n {} rollout restart deployment rook-ceph-operator", cluster.operator_ns));
-    let node = ObjectRef::node(&pod.node);
+        .command(opr::restart(&cluster.operator_ns));
     let context = (!unlisted.is_empty())
-        .then(|| Evidence::field(&ObjectRef::pod_row(pod, ns, ""), "not asked for", unlisted.join(", ")));
+        .then(|| Evidence::field(&ObjectRef::pod_row(pod, &pod.ns, ""), "not asked for", unlisted.join(", ")));
     let summary = say!("devices of {} are not used: {}", pod.node, reasons);
-    Some(
-        Finding::new(severity, node, summary, remedy)
-            .at([Place::node(&pod.node)])
-            .evidence(asked.iter().flat_map(|device| {
-                let lines = [Some(device.line), device.proof].into_iter().flatten();
-                lines.map(|line| Evidence::log(ns, &pod.name, "provision", line))
-            }))
-            .evidence(context),
-    )
+    let lines = asked.iter().flat_map(|device| [Some(device.line), device.proof]).flatten();
+    let finding = Finding::new(severity, ObjectRef::node(&pod.node), summary, remedy).at([Place::node(&pod.node)]);
+    Some(finding.evidence(lines.map(|line| prepare_log::quote(pod, line))).evidence(context))
 }
 
 /// The names of those that were left for one reason, together.
@@ -190,8 +187,9 @@ fn alike<'d>(devices: &[&'d Device<'_>]) -> Vec<(Listed, &'d Verdict)> {
 
 /// A node that lacks an OSD, and has a disk that nobody named.
 fn unnamed(cluster: &Cluster, pod: &PodRow, log: &PrepareLog<'_>) -> Option<Finding> {
-    let (ns, node) = (&cluster.ns, &pod.node);
+    let node = &pod.node;
     let free: Vec<&Device<'_>> = log.unnamed().collect();
+    let line = prepare_log::quote(pod, free.first()?.line);
     let names = listed(free.iter().map(|device| &device.name));
     let in_use = log.devices.iter().filter(|device| matches!(device.verdict, Verdict::Filesystem(_)));
     let in_use: BTreeSet<&str> = in_use.filter_map(|device| disk_of(&device.name)).collect();
@@ -211,13 +209,8 @@ fn unnamed(cluster: &Cluster, pod: &PodRow, log: &PrepareLog<'_>) -> Option<Find
         names
     ))
     .command(format!("ls -l /dev/disk/by-id; lsblk -f  # on {node}"))
-    .command(format!("kubectl -n {ns} edit cephcluster {}", cluster.name));
-    Some(
-        Finding::warning(ObjectRef::node(node), summary, remedy)
-            .at([Place::node(node)])
-            .evidence(free.first().map(|device| Evidence::log(ns, &pod.name, "provision", device.line))),
-    )
-    .filter(|_| !free.is_empty())
+    .command(edit_cluster(cluster));
+    Some(Finding::warning(ObjectRef::node(node), summary, remedy).at([Place::node(node)]).evidence([line]))
 }
 
 /// Why a device was left, in words.
@@ -240,75 +233,39 @@ pub(crate) fn reason(verdict: &Verdict) -> Text {
     }
 }
 
-/// As Rook's teardown guide does. BlueStore keeps its label in five places since Ceph 19.2.1, and one that is left has the
-/// disk passed over again.
-const HOW_TO_WIPE: Words = || {
-    say!(
-        "an SSD with blkdiscard; other disks with sgdisk --zap-all and dd over 200 KiB each at 0, 1, 10, 100 and 1000 GiB, where BlueStore keeps its labels"
-    )
-};
-
 /// What would make the device usable.
 fn way_out(verdict: &Verdict) -> Text {
+    // As Rook's teardown guide does. BlueStore keeps its label in five places since Ceph 19.2.1, and one that is left has
+    // the disk passed over again.
+    let how = say!(
+        "an SSD with blkdiscard; other disks with sgdisk --zap-all and dd over 200 KiB each at 0, 1, 10, 100 and 1000 GiB, where BlueStore keeps its labels"
+    );
     match verdict {
         Verdict::Ours { .. } | Verdict::NotListed | Verdict::Free => say!("{}", ""),
-        Verdict::Foreign { fsid, .. } => {
-            say!("wipe it ({}) only if the cluster {} is really gone", HOW_TO_WIPE(), fsid)
-        }
+        Verdict::Foreign { fsid, .. } => say!("wipe it ({}) only if the cluster {} is really gone", how, fsid),
         Verdict::ForeignLvm { fsid } => say!(
             "only if the cluster {} is really gone, remove their volume groups (vgremove) and wipe the disk ({})",
             fsid,
-            HOW_TO_WIPE()
+            how
         ),
-        Verdict::Old { .. } => say!("wipe it ({}) if nothing on it is needed", HOW_TO_WIPE()),
-        Verdict::Leftover { osd } => {
-            say!("wipe it ({}) if {} never ran on it", HOW_TO_WIPE(), osd)
-        }
+        Verdict::Old { .. } => say!("wipe it ({}) if nothing on it is needed", how),
+        Verdict::Leftover { osd } => say!("wipe it ({}) if {} never ran on it", how, osd),
         Verdict::SomeOsd { .. } => say!("find out whose OSD it is before anything else"),
         Verdict::Filesystem(kind) if kind == "ceph_bluestore" => {
-            say!("wipe it ({}) only if the cluster that this OSD belonged to is given up", HOW_TO_WIPE())
+            say!("wipe it ({}) only if the cluster that this OSD belonged to is given up", how)
         }
-        Verdict::Filesystem(_) => say!("back up the files and wipe it ({}), or take it out of the list", HOW_TO_WIPE()),
+        Verdict::Filesystem(_) => say!("back up the files and wipe it ({}), or take it out of the list", how),
         Verdict::Mounted(path) => say!("unmount {} and remove it from fstab, or take it out of the list", path),
-        Verdict::Rejected(reasons) => rejected_way_out(reasons),
+        Verdict::Rejected(reasons) => match Step::DeviceChoice.failure(&reasons.join(", ")) {
+            Some(failure) => say!("{}, as {}", failure.cure(), failure.why()),
+            None => say!("use another disk, or remove what the reason names"),
+        },
         Verdict::Removable { .. } => say!(
             "switch hot-plug off for its port in the firmware of the node, or upgrade Ceph to 17.2.8, 18.2.4 or later, which takes such disks"
         ),
         Verdict::Unlisted => say!(
             "do not wipe it; upgrade Rook to 1.20.4 or later, which checks each device separately: ceph-volume of Ceph 20.2 lists no device at all if one of them is a tiny partition"
         ),
-    }
-}
-
-/// The reason of ceph-volume for an empty disk that hangs on a bus which it does not like.
-const BUS: &str = "id_bus";
-
-fn rejected_way_out(reasons: &[String]) -> Text {
-    let says = |word: &str| reasons.iter().any(|reason| reason.contains(word));
-    if says("LVM detected") || says("vgs") {
-        say!("remove the volume group if nothing in it is needed, or choose another disk")
-    } else if says(BUS) {
-        say!(
-            "add a udev rule with ENV{ID_BUS}=\"scsi\" for this disk on that node: ceph-volume refuses the disk's bus, as it does USB since Ceph 18.2.4"
-        )
-    } else if says("<5GB") {
-        say!("it is too small, take it out of the list")
-    } else if says("read-only") || says("removable") || says("locked") || says("Device type") {
-        say!("this kind of device cannot be used, take it out of the list")
-    } else if says("GPT partition table is damaged") {
-        say!(
-            "run sgdisk --zap-all if nothing on the disk is needed: only its beginning was wiped, and the copy of the partition table at its end is left"
-        )
-    } else if says("encrypted OSD on partition") {
-        say!("an encrypted OSD takes a whole disk: name one, or set encryptedDevice of spec.storage to false")
-    } else if says(CEPH_DISK) {
-        say!(
-            "give the partition a label without the word ceph (sgdisk --change-name), and name its new path in spec.storage: by that word ceph-volume takes it for a disk of ceph-disk"
-        )
-    } else if says("BlueStore") || says("GPT") || says("artition") || says("ilesystem") || says("FileSystem") {
-        say!("wipe it ({}) if nothing on it is needed", HOW_TO_WIPE())
-    } else {
-        say!("use another disk, or remove what the reason names")
     }
 }
 

@@ -2,7 +2,7 @@
 
 use jiff::SignedDuration;
 
-use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::check::{Evidence, Finding, FixKind, ObjectRef, Remedy};
 use crate::checks::ceph::ceph_command;
 use crate::checks::node::budgets::tight;
 use crate::checks::opr::older;
@@ -24,10 +24,7 @@ pub(super) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     if !facts.ceph_status().settled()?.is_ok_and(is_whole) {
         return Ok(finding);
     }
-    let osd = finding.at.iter().find_map(|place| match place {
-        Place::Daemon(name) => name.strip_prefix("osd."),
-        _ => None,
-    });
+    let osd = finding.at.iter().find_map(|place| place.as_daemon("osd"));
     let (budgets, _) = tight(facts)?;
     let closed = |it: &&&DisruptionBudget| {
         it.metadata.name.starts_with("rook-ceph-osd-") && older(facts, it.metadata.creation_timestamp, LONG)
@@ -40,15 +37,11 @@ pub(super) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
         finding.summary,
         names
     );
-    let Remedy { summary: way, commands, .. } = finding.remedy.clone();
-    let remedy = Remedy {
-        summary: say!(
-            "{}. As all data has its copies elsewhere, an OSD whose disk is gone can also be removed for good, with its Deployment: drains then go on. Rook 1.16.5 and later lets them go on by itself once all data is clean",
-            way
-        ),
-        commands,
-        ..finding.remedy.clone()
-    };
+    let way = say!(
+        "{}. As all data has its copies elsewhere, an OSD whose disk is gone can also be removed for good, with its Deployment: drains then go on. Rook 1.16.5 and later lets them go on by itself once all data is clean",
+        finding.remedy.summary
+    );
+    let remedy = Remedy { summary: way, fix: FixKind::Guided, ..finding.remedy };
     let cluster = facts.cluster()?;
     let remedy = remedy.command(ceph_command(cluster, &format!("osd safe-to-destroy {osd}"))).later(
         "if it is, and the disk is gone",

@@ -1,8 +1,7 @@
 //! Disks that were enlarged, and whose new space BlueStore takes for used: it keeps the list of what is free from before.
 
-use super::names;
-use super::osd_not_enlarged::told_of;
-use crate::check::{Evidence, Finding, Remedy, Text};
+use super::{names, of_osds, one_by_one};
+use crate::check::{Evidence, Finding, Remedy, Severity};
 use crate::facts::Cluster;
 use crate::objects::ceph::{OsdDf, OsdUsage};
 use crate::say;
@@ -24,37 +23,23 @@ pub(super) fn find(usage: &OsdDf) -> Vec<&OsdUsage> {
     usage.nodes.iter().filter(is_told).filter(has_grown).filter(|osd| ghost(osd) > osd.kb * MUCH).collect()
 }
 
-pub(super) fn summary(osds: &[&OsdUsage]) -> Text {
-    say!(
+pub(super) fn finding(cluster: &Cluster, osds: &[&OsdUsage]) -> Option<Finding> {
+    let ids = || osds.iter().map(|osd| osd.id);
+    let summary = say!(
         "the disks of {} were enlarged, and BlueStore counts the new space as used ({} GiB more than the data takes)",
-        names(osds.iter().take(SHOWN).map(|osd| osd.id)),
-        osds.first().map_or_else(String::new, |osd| format!("{:.0}", ghost(osd) / KIB_OF_GIB))
-    )
-}
-
-pub(super) fn remedy(cluster: &Cluster, osds: &[&OsdUsage]) -> Remedy {
+        names(ids().take(SHOWN)),
+        format!("{:.0}", ghost(osds.first()?) / KIB_OF_GIB)
+    );
     let remedy = Remedy::proved(say!(
         "end each of these OSDs by force (kill -9 of its ceph-osd), one by one and each time with all PGs clean: without an orderly end it finds out anew at its start what is free. Upgrade Ceph to 18.2.4 or later, or the next disk that grows has the same fault"
     ));
-    let remedy = osds.iter().take(SHOWN).fold(remedy, |remedy, osd| {
-        let id = osd.id;
-        remedy.command(format!("kill -9 $(pgrep -f 'ceph-osd --foreground --id {id} ')  # on the node of osd.{id}"))
-    });
-    remedy.command(format!("kubectl -n {} get pods -l app=rook-ceph-osd -o wide", cluster.ns))
-}
-
-pub(super) fn evidence(osds: &[&OsdUsage]) -> Vec<Evidence> {
+    let kill = |id| format!("kill -9 $(pgrep -f 'ceph-osd --foreground --id {id} ')  # on the node of osd.{id}");
+    let remedy = one_by_one(remedy, ids().take(SHOWN).map(kill));
     let told = osds.iter().take(4).map(|osd| {
         let [size, used, data] = [osd.kb, osd.kb_used, osd.kb_used_data].map(|kb| kb / KIB_OF_GIB);
         Evidence::ceph("osd df", format!("osd.{}: {size:.0} GiB, used {used:.0}, data {data:.0}", osd.id))
     });
-    told.collect()
-}
-
-pub(super) fn finding(cluster: &Cluster, osds: &[&OsdUsage]) -> Finding {
-    told_of(cluster, osds.iter().map(|osd| osd.id), summary(osds), remedy(cluster, osds))
-        .detail("ghost")
-        .evidence(evidence(osds))
+    Some(of_osds(cluster, Severity::Warning, ids(), summary, remedy).detail("ghost").evidence(told))
 }
 
 #[cfg(test)]

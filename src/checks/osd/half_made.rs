@@ -2,17 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use super::prepare_log::{Verdict, parse};
+use super::prepare_jobs::job_of;
+use super::prepare_log::{CONTAINER, Verdict, parse};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::ceph::patch_cluster;
+use crate::checks::ceph::{offered, patch_cluster};
 use crate::checks::node::quantity::{MIB, bytes, text};
+use crate::checks::opr;
 use crate::facts::tables::PodRow;
-use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, kinds};
+use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both};
 use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::state::State;
 
-const CONTAINER: &str = "provision";
+const NO_LIMIT: &str = r#""resources":{"prepareosd":{"limits":{"memory":null}}}"#;
 
 /// What the run before the last began to make.
 struct Begun<'l> {
@@ -23,18 +25,13 @@ struct Begun<'l> {
 
 /// Jobs that ended well after a run that was killed: nothing else tells of it.
 pub(super) fn half_made(facts: &Facts<'_>, pods: &[PodRow], osds: &BTreeSet<i64>) -> Result<Vec<Finding>, Gap> {
-    let cluster = facts.cluster()?;
     let restarted = pods.iter().filter(|pod| pod.is_done() && pod.restarts > 0);
     let looked = facts.each(restarted, |facts, row| {
-        let logs = both(
-            facts.previous_log(&cluster.ns, &row.name, CONTAINER).settled(),
-            facts.log(&cluster.ns, &row.name, CONTAINER).settled(),
-        );
-        let (pod, (before, now)) = both(facts.pod(&row.ns, &row.name), logs)?;
-        Ok((pod, before.ok(), now.ok()))
+        let before = offered(facts.previous_log(&row.ns, &row.name, CONTAINER));
+        both(facts.pod(&row.ns, &row.name), both(before, offered(facts.log(&row.ns, &row.name, CONTAINER))))
     })?;
     let mut findings = Vec::new();
-    for (row, (pod, before, now)) in &looked.seen {
+    for (row, (pod, (before, now))) in &looked.seen {
         let Some(mut begun) = before.and_then(begun) else { continue };
         if begun.osd.is_none() {
             if !now.is_some_and(|log| holds_something(log, begun.disk)) {
@@ -42,22 +39,15 @@ pub(super) fn half_made(facts: &Facts<'_>, pods: &[PodRow], osds: &BTreeSet<i64>
             }
             begun.osd = never_started(facts, osds)?;
         }
-        let Some(status) = pod.statuses().find(|status| status.name == CONTAINER) else { continue };
-        let end = status.last_state.terminated.as_ref().filter(|end| end.exit_code != 0);
-        if let Some(end) = end.filter(|_| begun.osd.is_none_or(|osd| !osds.contains(&osd))) {
-            let object = ObjectRef::pod(pod);
-            let limit = pod.spec.containers.iter().find(|it| it.name == CONTAINER);
-            let limit = limit.and_then(|container| container.resources.limits.get("memory"));
-            let ended = Evidence::field(
-                &object,
-                format!("last state of container {CONTAINER}"),
-                format!("{} exit code {}", end.reason, end.exit_code),
-            );
-            let limit = limit.map(|limit| Evidence::field(&object, "resources.limits.memory", text(limit)));
-            let was_killed = end.reason == "OOMKilled";
-            let finding = finding(facts, row, &begun, was_killed)?.evidence([ended.at(end.finished_at)]);
-            findings.push(finding.evidence(limit.filter(|_| was_killed)));
-        }
+        let status = pod.statuses().find(|status| status.name == CONTAINER);
+        let end = status.and_then(|status| status.last_state.terminated.as_ref()).filter(|end| end.exit_code != 0);
+        let Some(end) = end.filter(|_| begun.osd.is_none_or(|osd| !osds.contains(&osd))) else { continue };
+        let (object, was_killed) = (ObjectRef::pod(pod), end.reason == "OOMKilled");
+        let ended = format!("{} exit code {}", end.reason, end.exit_code);
+        let ended = Evidence::field(&object, format!("last state of container {CONTAINER}"), ended).at(end.finished_at);
+        let limit = pod.container(CONTAINER).and_then(|it| it.resources.limits.get("memory")).filter(|_| was_killed);
+        let limit = limit.map(|limit| Evidence::field(&object, "resources.limits.memory", text(limit)));
+        findings.push(finding(facts, row, &begun, was_killed)?.evidence([ended]).evidence(limit));
     }
     Ok(findings)
 }
@@ -68,17 +58,14 @@ pub(super) fn by_limit(cluster: &Cluster, object: &CephCluster, finding: Finding
     const ENOUGH: f64 = 1200.0 * MIB;
     let limit = object.spec.resources.get("prepareosd").and_then(|it| it.pointer("/limits/memory")).map(text);
     let Some(limit) = limit.filter(|limit| bytes(limit).is_some_and(|limit| limit < ENOUGH)) else { return finding };
-    let summary = say!(
-        "{}; inferred from its limit of {}: the prepare job was killed for memory",
-        finding.summary,
-        limit.clone()
-    );
+    let summary =
+        say!("{}; inferred from its limit of {}: the prepare job was killed for memory", finding.summary, limit);
     let mut remedy = finding.remedy.clone();
     remedy.summary = say!(
         "remove the memory limit of the job (spec.resources.prepareosd of the CephCluster). Then {}",
         remedy.summary
     );
-    remedy.commands.insert(0, patch_cluster(cluster, r#""resources":{"prepareosd":{"limits":{"memory":null}}}"#));
+    remedy.commands.insert(0, patch_cluster(cluster, NO_LIMIT));
     let set = Evidence::field(&ObjectRef::cluster(cluster), "spec.resources.prepareosd.limits.memory", limit);
     Finding { summary, remedy, ..finding }.evidence([set])
 }
@@ -91,7 +78,7 @@ fn holds_something(log: &Log, disk: &str) -> bool {
 }
 
 /// The one OSD that has a number and never ran.
-pub(super) fn never_started(facts: &Facts<'_>, osds: &BTreeSet<i64>) -> Result<Option<i64>, Gap> {
+fn never_started(facts: &Facts<'_>, osds: &BTreeSet<i64>) -> Result<Option<i64>, Gap> {
     let Ok(dump) = facts.osd_dump().settled()? else { return Ok(None) };
     let mut new = dump.osds.iter().filter(|osd| osd.is_new() && !osds.contains(&osd.osd)).map(|osd| osd.osd);
     Ok(new.next().filter(|_| new.next().is_none()))
@@ -116,59 +103,33 @@ fn new_device(text: &str) -> Option<&str> {
 }
 
 fn finding(facts: &Facts<'_>, row: &PodRow, begun: &Begun<'_>, was_killed: bool) -> Result<Finding, Gap> {
-    let Cluster { ns, name, operator_ns, .. } = facts.cluster()?;
-    let Begun { osd, disk } = begun;
-    let job = row.name.rsplit_once('-').map_or(row.name.as_str(), |(job, _)| job);
-    let node = &row.node;
+    let (cluster, node, Begun { osd, disk }) = (facts.cluster()?, &row.node, begun);
     let what = osd.map_or_else(|| say!("an OSD"), |osd| say!("osd.{}", osd));
-    let summary = if was_killed {
-        say!(
-            "the prepare job of {} was killed for memory while it made {} on {}, so the disk counts as used and the OSD never starts",
-            node,
-            what,
-            disk
-        )
+    let how = if was_killed {
+        say!("was killed for memory while it made {} on {}", what, disk)
     } else {
-        say!(
-            "the prepare job of {} was interrupted while making {} on {}, so the disk counts as used and the OSD never starts",
-            node,
-            what,
-            disk
-        )
+        say!("was interrupted while making {} on {}", what, disk)
     };
-    let what = osd.map_or_else(|| say!("the OSD that never started"), |osd| say!("osd.{}", osd));
-    let steps = if was_killed {
-        say!(
-            "raise or remove the memory limit of the job (spec.resources.prepareosd of the CephCluster). Then purge {}, which never held data, wipe {} on {}, and restart the operator: it makes a new OSD",
-            what,
-            disk,
-            node
-        )
-    } else {
-        say!(
-            "purge {}, which never held data, wipe {} on {}, and restart the operator: it makes a new OSD",
-            what,
-            disk,
-            node
-        )
-    };
-    let resources = &facts.ceph_cluster()?.spec.resources;
-    let is_set = resources.get("prepareosd").is_some_and(|own| own.pointer("/limits/memory").is_some());
-    // Without a limit of Rook's, a LimitRange of the namespace gave one.
-    let patch = if is_set {
-        r#"--type=json -p '[{"op":"remove","path":"/spec/resources/prepareosd/limits/memory"}]'"#
-    } else {
-        r#"--type=merge -p '{"spec":{"resources":{"prepareosd":{"limits":{"memory":"2Gi"}}}}}'"#
-    };
-    let remedy = Remedy::proved(steps);
-    let remedy =
-        if was_killed { remedy.command(format!("kubectl -n {ns} patch cephcluster {name} {patch}")) } else { remedy };
-    let remedy = remedy.later(
-        "when the disk is wiped",
-        &format!("kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator"),
-    );
+    let summary = say!("the prepare job of {} {}, so the disk counts as used and the OSD never starts", node, how);
+    let mut remedy = Remedy::proved(say!(
+        "purge {}, which never held data, wipe {} on {}, and restart the operator: it makes a new OSD",
+        osd.map_or_else(|| say!("the OSD that never started"), |osd| say!("osd.{}", osd)),
+        disk,
+        node
+    ));
+    if was_killed {
+        let own = facts.ceph_cluster()?.spec.resources.get("prepareosd").and_then(|own| own.pointer("/limits/memory"));
+        // Without a limit of Rook's, a LimitRange of the namespace gave one.
+        let limit = if own.is_some() { NO_LIMIT } else { r#""resources":{"prepareosd":{"limits":{"memory":"2Gi"}}}"# };
+        let steps = say!(
+            "raise or remove the memory limit of the job (spec.resources.prepareosd of the CephCluster). Then {}",
+            remedy.summary
+        );
+        remedy = Remedy::proved(steps).command(patch_cluster(cluster, limit));
+    }
+    let remedy = remedy.later("when the disk is wiped", &opr::restart(&cluster.operator_ns));
     let detail = osd.map_or_else(|| disk.trim_start_matches("/dev/").to_owned(), |osd| format!("osd.{osd}"));
-    Ok(Finding::warning(ObjectRef::new(kinds::JOB, ns, job), summary, remedy)
+    Ok(Finding::warning(job_of(row), summary, remedy)
         .detail(detail)
         .at([Place::node(node)])
         .at(osd.map(|osd| Place::daemon("osd", osd)))

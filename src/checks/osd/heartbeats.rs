@@ -1,7 +1,11 @@
 //! What OSDs say of others that do not answer: `heartbeat_check: no reply from 10.0.0.1:6804 osd.1 since back <time> front
 //! <time>`, or `… osd.1 ever on either front or back`.
 
-use crate::facts::LogLine;
+use std::collections::BTreeSet;
+
+use crate::check::Evidence;
+use crate::facts::tables::PodRow;
+use crate::facts::{Log, LogLine};
 
 const SILENCE: &str = "heartbeat_check: no reply from ";
 
@@ -15,7 +19,16 @@ pub(super) struct Silence<'l> {
     pub line: &'l LogLine,
 }
 
-pub(super) fn silence(line: &LogLine) -> Option<Silence<'_>> {
+/// What an OSD said last of each that it does not hear, with the quotation.
+pub(super) fn silences<'l>(row: &PodRow, log: &'l Log) -> impl Iterator<Item = (Silence<'l>, Evidence)> {
+    let mut told = BTreeSet::new();
+    log.lines.iter().rev().filter_map(silence).filter(move |silence| told.insert(silence.osd)).map(|silence| {
+        let evidence = Evidence::log(&row.ns, &row.name, "osd", silence.line);
+        (silence, evidence)
+    })
+}
+
+fn silence(line: &LogLine) -> Option<Silence<'_>> {
     let (_, rest) = line.text.split_once(SILENCE)?;
     let (address, about) = rest.split_once(" osd.")?;
     let osd = about.split_whitespace().next()?.parse().ok()?;

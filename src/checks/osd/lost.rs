@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{OsdPods, by_osd, crush_name};
-use crate::facts::{Facts, Gap, Settled, Unknown, both};
+use crate::facts::{Facts, Gap, Settled, Unknown, both, known};
 use crate::objects::ceph::{OsdTree, Status, TreeNode};
 
 /// An OSD that is not well.
@@ -58,23 +58,12 @@ pub(super) struct Sight<'s> {
 /// Looks at the pods and, only where Ceph counts an OSD as down, at the tree.
 pub(super) fn look<'s>(facts: &Facts<'s>) -> Result<Sight<'s>, Gap> {
     let (status, rows) = both(facts.ceph_status().settled(), facts.osd_pods().settled())?;
-    let mut sight = Sight { lost: Vec::new(), pods: BTreeMap::new(), status: None, tree: None, blind: Vec::new() };
-    match rows {
-        Ok(rows) => sight.pods = by_osd(rows),
-        Err(unknown) => sight.blind.push(unknown),
-    }
-    match status {
-        Ok(status) => {
-            sight.status = Some(status);
-            if status.osdmap.num_up_osds < status.osdmap.num_osds {
-                match facts.osd_tree().settled()? {
-                    Ok(tree) => sight.tree = Some(tree),
-                    Err(unknown) => sight.blind.push(unknown),
-                }
-            }
-        }
-        Err(unknown) => sight.blind.push(unknown),
-    }
+    let mut blind = Vec::new();
+    let pods = known(rows, &mut blind).map(by_osd).unwrap_or_default();
+    let status = known(status, &mut blind);
+    let are_down = status.is_some_and(|status| status.osdmap.num_up_osds < status.osdmap.num_osds);
+    let tree = if are_down { known(facts.osd_tree().settled()?, &mut blind) } else { None };
+    let mut sight = Sight { lost: Vec::new(), pods, status, tree, blind };
     sight.find();
     sight.find_hosts(facts)?;
     Ok(sight)

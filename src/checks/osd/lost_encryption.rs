@@ -2,6 +2,7 @@
 
 use super::deployment;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::ceph::edit_cluster;
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::{Pod, ReplicaSet};
 use crate::say;
@@ -24,7 +25,7 @@ pub(super) fn explain(facts: &Facts<'_>, id: i64, pod: &Pod, finding: Finding) -
         containers.into_iter().flatten().any(|container| container["name"] == OPENS)
     });
     let Some(before) = opened.max_by_key(|set| set.metadata.creation_timestamp) else { return Ok(finding) };
-    let cluster = &facts.cluster()?.name;
+
     let summary = say!(
         "osd.{} does not start: its disk is encrypted, and nothing opens it, as the device set {} lacks encrypted: true now",
         id,
@@ -34,7 +35,7 @@ pub(super) fn explain(facts: &Facts<'_>, id: i64, pod: &Pod, finding: Finding) -
         "set encrypted: true again for {} in spec.storage.storageClassDeviceSets of the CephCluster (or in its Helm values): the operator then writes the Deployment of the OSD anew, and it starts with all its data. Never turn encryption off for OSDs that exist",
         set
     ))
-    .command(format!("kubectl -n {ns} edit cephcluster {cluster}"));
+    .command(edit_cluster(facts.cluster()?));
     let seen = Evidence::field(&ObjectRef::of::<ReplicaSet>(&before.metadata), "spec.template", format!("had {OPENS}"));
     let gone = Evidence::field(&deployment(ns, id), "spec.template", format!("has no {OPENS}"));
     Ok(Finding { summary, remedy, ..finding }.evidence([seen, gone]))

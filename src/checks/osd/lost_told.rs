@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::lost::{Lost, Sight};
-use super::{meanwhile, names};
+use super::{meanwhile, names, restart_osds};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::checks::ceph::ceph_command;
+use crate::checks::ceph::or_advice;
 use crate::facts::Cluster;
 use crate::say;
 
@@ -53,35 +53,23 @@ pub(super) fn evidence(cluster: &Cluster, sight: &Sight<'_>, osd: &Lost<'_>) -> 
 }
 
 pub(super) fn remedy(cluster: &Cluster, osds: &[&Lost<'_>]) -> Remedy {
-    let ns = &cluster.ns;
-    let tree = ceph_command(cluster, "osd tree down");
-    let first = osds.first();
-    let id = first.map_or(0, |osd| osd.id);
-    let pod = first.and_then(|osd| osd.pods.as_ref()?.rows.first());
-    match pod {
-        _ if osds.iter().all(|osd| osd.is_starting()) => {
-            Remedy::advice(say!("wait some minutes; take no other OSD down meanwhile")).command(tree)
-        }
-        None if cluster.external => {
-            Remedy::guided(say!("start the OSD again where it runs, outside of this cluster")).command(tree)
-        }
-        None => Remedy::guided(say!("bring the OSD's Deployment back to one replica"))
-            .later("if no maintenance is going on", &format!("kubectl -n {ns} scale deployment rook-ceph-osd-{id} --replicas=1"))
-            .command(tree),
-        Some(_) if first.is_some_and(|osd| osd.is_unheard()) => Remedy::guided(say!(
-            "check the storage network: the OSD runs, but its peers get no answer from it. Then restart the OSD"
-        ))
-        .command(format!("kubectl -n {ns} rollout restart deployment rook-ceph-osd-{id}"))
-        .command(format!(
-            "kubectl -n {ns} logs deploy/rook-ceph-osd-{id} -c osd | grep -e heartbeat_check -e 'wrongly marked me down'"
-        ))
-        .command(tree),
-        Some(pod) => {
-            let remedy = Remedy::guided(say!("bring the pod back: its events and the log of its OSD say what is missing"))
-                .command(format!("kubectl -n {ns} describe pod {}", pod.name))
-                .command(format!("kubectl -n {ns} logs {} -c osd --tail=50", pod.name));
-            // Where several are down, each may hold the last copy of something.
-            if osds.len() == 1 { meanwhile(remedy, cluster, id) } else { remedy }
-        }
+    let Some(first) = osds.iter().find(|osd| !osd.is_starting()) else {
+        return Remedy::advice(say!("wait some minutes; take no other OSD down meanwhile"));
+    };
+    if first.pods.is_none() && cluster.external {
+        return Remedy::advice(say!("start the OSD again where it runs, outside of this cluster"));
     }
+    if first.pods.is_none() {
+        let scale = format!("kubectl -n {} scale deployment rook-ceph-osd-{} --replicas=1", cluster.ns, first.id);
+        return Remedy::guided(say!("bring the OSD's Deployment back to one replica"))
+            .later("if no maintenance is going on", &scale);
+    }
+    if first.is_unheard() {
+        let remedy =
+            say!("check the storage network: the OSD runs, but its peers get no answer from it. Then restart the OSD");
+        return Remedy::guided(remedy).command(restart_osds(cluster, [first.id]));
+    }
+    let remedy = Remedy::guided(say!("repair what keeps the pod from running; the OSD then joins again by itself"));
+    // Where several are down, each may hold the last copy of something.
+    if osds.len() == 1 { meanwhile(remedy, cluster, first.id) } else { or_advice(remedy) }
 }

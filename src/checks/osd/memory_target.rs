@@ -1,8 +1,8 @@
 //! OSDs whose memory limit leaves Ceph less than it takes: they abort before they open their disk.
 
-use super::{deployment, names};
-use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::node::daemon_of;
+use super::{id_of, names, of_osds};
+use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::ceph::patch_cluster;
 use crate::checks::node::quantity::{MIB, bytes, text};
 use crate::facts::Cluster;
 use crate::facts::tables::PodRow;
@@ -26,7 +26,7 @@ pub(super) struct Starved<'s> {
 /// None if it ends for another reason, or has enough.
 pub(super) fn starved<'s>(row: &'s PodRow, pod: &'s Pod, status: &ContainerStatus) -> Option<Starved<'s>> {
     let aborted = status.terminated().is_some_and(|end| end.exit_code == ABORTED);
-    let container = pod.spec.containers.iter().find(|it| it.name == "osd").filter(|it| it.name == status.name)?;
+    let container = pod.container("osd").filter(|it| it.name == status.name)?;
     let limit = text(container.resources.limits.get("memory")?);
     let target = bytes(&limit)? * RATIO / MIB;
     (aborted && target < LEAST).then_some(Starved { row, pod, limit })
@@ -34,32 +34,28 @@ pub(super) fn starved<'s>(row: &'s PodRow, pod: &'s Pod, status: &ContainerStatu
 
 /// One limit is one fault, for however many OSDs.
 pub(super) fn finding(cluster: &Cluster, all: &[Starved<'_>]) -> Option<Finding> {
-    let (ns, first) = (&cluster.ns, all.first()?);
-    let ids: Vec<i64> = all.iter().filter_map(|it| it.row.daemon_id("rook-ceph-osd-")?.parse().ok()).collect();
+    let first = all.first()?;
+    let ids = || all.iter().filter_map(|it| id_of(it.row));
     let target = (bytes(&first.limit)? * RATIO / MIB) as u64;
     let summary = say!(
         "{} do not start: their memory limit of {} sets osd_memory_target to {} MiB, but Ceph needs at least {} MiB, so ceph-osd aborts before it opens its disk",
-        names(ids.iter().copied()),
+        names(ids()),
         first.limit,
         target,
         LEAST as u64
     );
-    let patch = r#"{"spec":{"resources":{"osd":{"limits":{"memory":"4Gi"},"requests":{"memory":"4Gi"}}}}}"#;
+
     let remedy = Remedy::proved(say!(
         "raise `spec.resources.osd.limits.memory` of the CephCluster from {} to 4Gi (2Gi at the least); the disks and their data are untouched, and the OSDs start by themselves. Device sets with `resources` of their own have the limit there",
         first.limit
     ))
-    .command(format!("kubectl -n {ns} patch cephcluster {} --type merge -p '{patch}'", cluster.name));
-    let objects: Vec<ObjectRef> = ids.iter().map(|id| deployment(ns, *id)).collect();
-    let (object, rest) = objects.split_first()?;
+    .command(patch_cluster(cluster, r#""resources":{"osd":{"limits":{"memory":"4Gi"},"requests":{"memory":"4Gi"}}}"#));
     let limits = all.iter().take(4).flat_map(|it| {
         let field = Evidence::field(&ObjectRef::pod(it.pod), "container osd: limits.memory", &it.limit);
-        [field, Evidence::pod_row(it.row, ns)]
+        [field, Evidence::pod_row(it.row, &cluster.ns)]
     });
-    let finding = Finding::critical(object.clone(), summary, remedy)
-        .also(rest.iter().cloned())
+    let finding = of_osds(cluster, Severity::Critical, ids(), summary, remedy)
         .detail("memory")
-        .at(all.iter().filter_map(|it| daemon_of(it.row)))
         .at(all.iter().map(|it| Place::node(&it.row.node)))
         .since(all.iter().filter_map(|it| it.pod.unready_since()).min())
         .evidence(limits);

@@ -5,12 +5,13 @@ use std::collections::BTreeMap;
 use super::OsdPods;
 use super::prepare_jobs::is_of;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::ceph::edit_cluster;
 use crate::checks::opr::OPERATOR_CONFIG;
 use crate::facts::tables::{NodeRow, PodRow};
-use crate::facts::{Facts, Gap, Select, Settled, Unknown};
+use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown};
 use crate::lang::listed;
 use crate::objects::kube::{ConfigMap, Node};
-use crate::objects::rook::{CephCluster, Storage};
+use crate::objects::rook::Storage;
 use crate::say;
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
@@ -70,35 +71,25 @@ fn nearest<'n>(rows: &'n [NodeRow], name: &str) -> Option<&'n str> {
     same.or_else(|| names().filter(|row| score(row) >= ALIKE).max_by(|a, b| score(a).total_cmp(&score(b))))
 }
 
-pub(super) fn finding(cluster: &CephCluster, unknown: &[UnknownNode<'_>], no_osds: bool) -> Option<Finding> {
+pub(super) fn finding(
+    cluster: &Cluster,
+    storage: &Storage,
+    unknown: &[UnknownNode<'_>],
+    no_osds: bool,
+) -> Option<Finding> {
     unknown.first()?;
-    let all = unknown.len() == cluster.spec.storage.nodes.len();
-    let severity = if all && no_osds { Severity::Critical } else { Severity::Warning };
-    let names = listed(unknown.iter().map(|node| node.name));
+    let severity = if no_osds && unknown.len() == storage.nodes.len() { Severity::Critical } else { Severity::Warning };
+    let summary =
+        say!("spec.storage.nodes names hosts that no node has: {}", listed(unknown.iter().map(|node| node.name)));
     let meant = unknown.iter().filter_map(|node| Some(format!("{} -> {}", node.name, node.meant.as_ref()?)));
-    let meant: Vec<String> = meant.collect();
-    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
-    let summary = say!("spec.storage.nodes names hosts that no node has: {}", names);
-    let remedy = if meant.is_empty() {
-        Remedy::guided(say!(
-            "use the name in the node's label kubernetes.io/hostname, or take out the nodes that are gone"
-        ))
-    } else {
-        Remedy::guided(say!(
-            "use the name in the node's label kubernetes.io/hostname ({}), or take out the nodes that are gone",
-            meant.join(", ")
-        ))
-    };
-    let remedy = remedy
-        .command("kubectl get nodes -L kubernetes.io/hostname")
-        .command(format!("kubectl -n {} edit cephcluster {}", cluster.metadata.namespace, cluster.metadata.name));
+    let meant = meant.collect::<Vec<_>>().join(", ");
+    let label = if meant.is_empty() { HOSTNAME.to_owned() } else { format!("{HOSTNAME} ({meant})") };
+    let remedy = say!("use the name in the node's label {}, or take out the nodes that are gone", label);
+    let object = ObjectRef::cluster(cluster);
+    let finding =
+        Finding::new(severity, object.clone(), summary, Remedy::guided(remedy).command(edit_cluster(cluster)));
     let evidence = unknown.iter().map(|node| Evidence::field(&object, "spec.storage.nodes", node.name));
-    Some(
-        Finding::new(severity, object.clone(), summary, remedy)
-            .detail("nodes")
-            .at(unknown.iter().map(|node| Place::node(node.name)))
-            .evidence(evidence),
-    )
+    Some(finding.detail("nodes").at(unknown.iter().map(|node| Place::node(node.name))).evidence(evidence))
 }
 
 #[cfg(test)]

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::OsdPods;
 use super::prepare_log::{Device, PrepareLog, Verdict};
+use super::{OsdPods, env_of};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap};
 
@@ -31,8 +31,7 @@ pub(super) fn mark(
     }
     let pods = facts.each(suspects, |facts, (_, _, living)| facts.pod(&living.ns, &living.name))?;
     for ((at, device, living), pod) in pods.seen {
-        let env = pod.spec.containers.iter().flat_map(|container| &container.env);
-        let uuid = env.into_iter().find(|env| env.name == "ROOK_OSD_UUID").map(|env| env.value.as_str());
+        let uuid = env_of(pod, "ROOK_OSD_UUID");
         let device = &mut logs[at].1.devices[device];
         let is_other = uuid.zip(device.uuid()).is_some_and(|(living, own)| !living.is_empty() && living != own);
         if let (true, Verdict::Ours { osd }) = (is_other, &device.verdict) {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::env_of;
 use super::osd_crashing::may_crash;
 use super::prepare_log::disk_of;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
@@ -62,8 +63,7 @@ fn partitions(log: &Log) -> BTreeSet<String> {
 
 /// The device of an OSD pod, by its kernel name.
 fn device(pod: &Pod) -> Option<&str> {
-    let all = pod.spec.containers.iter().flat_map(|container| &container.env);
-    all.into_iter().find(|env| env.name == "ROOK_BLOCK_PATH")?.value.strip_prefix("/dev/")
+    env_of(pod, "ROOK_BLOCK_PATH")?.strip_prefix("/dev/")
 }
 
 fn block(pod: &Pod) -> Evidence {

@@ -6,7 +6,7 @@ use super::{coarse_pool, osd_not_enlarged, wrong_weight};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::pool_full::is_of_quota;
-use crate::checks::ceph::{ceph_command, osds_of, toned, tuned};
+use crate::checks::ceph::{ceph_command, offered, osds_of, quoted_codes, raised, toned, tuned, worst};
 use crate::checks::opr;
 use crate::checks::opr::older;
 use crate::facts::{Cluster, Facts, Gap, Settled};
@@ -42,11 +42,7 @@ check! {
 }
 
 /// The worst first.
-const LEVELS: &[(&str, Severity, &str)] = &[
-    ("OSD_FULL", Severity::Critical, "full"),
-    ("OSD_BACKFILLFULL", Severity::Warning, "backfillfull"),
-    ("OSD_NEARFULL", Severity::Warning, "nearfull"),
-];
+pub(crate) const CODES: &[&str] = &["OSD_FULL", "OSD_BACKFILLFULL", "OSD_NEARFULL"];
 
 /// A reconcile that waits so long at the OSDs will not get to new ones by itself.
 const STANDS: SignedDuration = SignedDuration::from_mins(30);
@@ -54,55 +50,36 @@ const STANDS: SignedDuration = SignedDuration::from_mins(30);
 /// So many per cent above the average the fullest OSD is a matter of balance.
 const UNEVEN: f64 = 10.0;
 
-struct Level<'h> {
-    code: &'static str,
-    severity: Severity,
-    word: &'static str,
-    check: &'h HealthCheck,
-    osds: BTreeSet<i64>,
-}
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let health = facts.ceph_health()?;
-    let raised = LEVELS.iter().filter_map(|(code, severity, word)| {
-        let check = health.checks.get(*code)?;
-        Some(Level { code, severity: toned(check, *severity), word, check, osds: osds_of(check) })
-    });
-    let raised: Vec<Level<'_>> = raised.collect();
-    if raised.is_empty() {
-        return Ok(Answered::passed());
-    }
+    let codes = raised(health, CODES);
+    let Some((_, fullest)) = codes.first() else { return Ok(Answered::passed()) };
     // How full each is makes the finding clearer, and it stands without.
-    let usage = facts.each([()], |facts, ()| facts.osd_df())?;
-    let usage = usage.seen.first().map(|(_, usage)| *usage);
-    let cluster = facts.cluster()?;
-    let mut found = finding(cluster, health, &raised, usage);
+    let (cluster, usage) = (facts.cluster()?, offered(facts.osd_df())?);
+    let uneven = usage.filter(|usage| is_uneven(fullest, usage));
+    let found = finding(cluster, health, &codes, usage, uneven.is_some());
     let misfits = usage.map(wrong_weight::find).unwrap_or_default();
-    if !cluster.external
+    let mut found = if !cluster.external
         && let Some(behind) = osd_not_enlarged::behind(facts)?
     {
-        found = found.map(|found| Finding {
-            summary: say!("{}; {}", found.summary, behind.summary),
-            remedy: behind.remedy,
-            ..found.evidence(behind.evidence)
-        });
+        let summary = say!("{}; {}", found.summary, behind.summary);
+        Finding { summary, remedy: behind.remedy, ..found }.evidence(behind.evidence)
     } else if !misfits.is_empty() {
-        found = found.map(|found| wrong_weight::blamed(cluster, &misfits, found));
-    } else if let Some(usage) = usage.filter(|usage| is_uneven(&raised, usage))
-        && let Ok(pools) = facts.pools().settled()?
-        && let Some(pool) = coarse_pool::find(pools, usage.nodes.len())
-    {
-        found = found.map(|found| coarse_pool::blamed(cluster, pool, found));
-    } else if usage.is_some_and(|usage| is_uneven(&raised, usage)) {
-        let blamed = |found: Finding| tuned::blamed(facts, "OSD_NEARFULL", found.summary.clone(), None, found);
-        found = found.map(blamed).transpose()?;
-    }
-    if let (Some(finding), true) = (&mut found, is_held(facts)?) {
-        finding.remedy.summary = say!(
+        wrong_weight::blamed(cluster, &misfits, found)
+    } else if let Some(usage) = uneven {
+        match offered(facts.pools())?.and_then(|pools| coarse_pool::find(pools, usage.nodes.len())) {
+            Some(pool) => coarse_pool::blamed(cluster, pool, found),
+            None => tuned::blamed(facts, "OSD_NEARFULL", found.summary.clone(), None, found)?,
+        }
+    } else {
+        found
+    };
+    if is_held(facts)? {
+        found.remedy.summary = say!(
             "make room first: delete data, or raise the full ratio by a few per cent for a while. Until then the operator makes no OSD on new disks: it waits until OSDs may be stopped, and full ones never may. Once there is room, restart the operator so that it sees new nodes and disks"
         );
     }
-    Ok(Answered::judged(found.into_iter().collect()))
+    Ok(Answered::judged(vec![found]))
 }
 
 /// Whether the operator stands at the OSDs that there are, so that more disks would not help.
@@ -113,63 +90,57 @@ fn is_held(facts: &Facts<'_>) -> Result<bool, Gap> {
     Ok(cluster.status.phase == "Progressing" && stage.is_some())
 }
 
-fn finding(cluster: &Cluster, health: &Health, raised: &[Level<'_>], usage: Option<&OsdDf>) -> Option<Finding> {
-    let worst = raised.first()?;
-    let severity = raised.iter().map(|level| level.severity).max()?;
-    let told = clauses(raised.iter().map(|level| say!("{} {}", named(&level.osds, usage), level.word)));
-    let summary = match worst.code {
-        "OSD_FULL" => say!("OSDs are full, and all writes to pools on them hang: {}", told),
-        "OSD_BACKFILLFULL" => say!("OSDs are too full to take data from others: {}", told),
+fn finding(
+    cluster: &Cluster,
+    health: &Health,
+    codes: &[(&str, &HealthCheck)],
+    usage: Option<&OsdDf>,
+    is_uneven: bool,
+) -> Finding {
+    let level = |code: &str| code.trim_start_matches("OSD_").to_lowercase();
+    let told = clauses(codes.iter().map(|(code, check)| say!("{} {}", named(&osds_of(check), usage), level(code))));
+    let full = health.checks.get("OSD_FULL");
+    let summary = match codes.first() {
+        Some(("OSD_FULL", _)) => say!("OSDs are full, and all writes to pools on them hang: {}", told),
+        Some(("OSD_BACKFILLFULL", _)) => say!("OSDs are too full to take data from others: {}", told),
         _ => say!("OSDs are nearly full: {}", told),
     };
-    let uneven = usage.is_some_and(|usage| is_uneven(raised, usage));
-    let remedy = match (worst.code, uneven) {
-        ("OSD_FULL", _) => say!(
+    let mut remedy = if full.is_some() {
+        Remedy::guided(say!(
             "add OSDs, or delete data; for that you may raise the full ratio by a few per cent (ceph osd set-full-ratio), but set it back afterwards"
-        ),
-        (_, true) => {
-            say!("let the balancer spread the data, as the fullest OSD is far above the average; else add OSDs")
-        }
-        _ => say!("add OSDs or delete data before the first of them is full"),
-    };
-    let remedy = match (worst.code, uneven) {
-        ("OSD_FULL", _) => Remedy::guided(remedy)
-            .later("only for as long as deleting takes", &ceph_command(cluster, "osd set-full-ratio 0.97"))
-            .later("when there is room again", &ceph_command(cluster, "osd set-full-ratio 0.95")),
-        (_, true) => Remedy::guided(remedy).later("if the balancer is off", &ceph_command(cluster, "balancer on")),
-        _ => Remedy::guided(remedy),
-    };
-    let remedy = if cluster.external {
-        remedy
+        ))
+        .later("only for as long as deleting takes", &ceph_command(cluster, "osd set-full-ratio 0.97"))
+        .later("when there is room again", &ceph_command(cluster, "osd set-full-ratio 0.95"))
+    } else if is_uneven {
+        Remedy::guided(say!(
+            "let the balancer spread the data, as the fullest OSD is far above the average; else add OSDs"
+        ))
+        .command(ceph_command(cluster, "balancer status"))
+        .later("if the balancer is off", &ceph_command(cluster, "balancer on"))
     } else {
-        remedy.later("when new disks are in", &opr::restart(&cluster.operator_ns))
+        Remedy::guided(say!("add OSDs or delete data before the first of them is full"))
     };
-    let remedy = remedy
-        .command(ceph_command(cluster, "osd df tree"))
-        .command(ceph_command(cluster, "df"))
-        .command(ceph_command(cluster, "balancer status"));
-    let object = ObjectRef::cluster(cluster);
-    let osds: BTreeSet<i64> = raised.iter().flat_map(|level| &level.osds).copied().collect();
-    let codes = raised.iter().map(|level| {
-        let message = &level.check.summary.message;
-        Evidence::ceph("health detail", format!("[{}] {}: {message}", level.check.severity, level.code))
-    });
+    if !cluster.external {
+        remedy = remedy.later("when new disks are in", &opr::restart(&cluster.operator_ns));
+    }
+    let remedy = remedy.later("to find the pools that hold most", &ceph_command(cluster, "df"));
+    let severity =
+        full.map_or(Severity::Info, |full| toned(full, Severity::Critical)).max(worst(codes, Severity::Warning));
+    let osds: BTreeSet<i64> = codes.iter().flat_map(|(_, check)| osds_of(check)).collect();
     let usage = usage.map(|usage| {
         let average = usage.summary.average_utilization;
         Evidence::ceph("osd df", format!("{}, average {average:.0} %", named(&osds, Some(usage)).english()))
     });
-    Some(
-        Finding::new(severity, object, summary, remedy)
-            .at(osds.iter().map(|osd| Place::daemon("osd", osd)))
-            .at(stopped_pools(health))
-            .evidence(codes)
-            .evidence(usage),
-    )
+    Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
+        .at(osds.iter().map(|osd| Place::daemon("osd", osd)))
+        .at(stopped_pools(health))
+        .evidence(quoted_codes(codes).into_iter().take(codes.len()))
+        .evidence(usage)
 }
 
-fn is_uneven(raised: &[Level<'_>], usage: &OsdDf) -> bool {
-    let osds = raised.first().into_iter().flat_map(|worst| &worst.osds);
-    osds.filter_map(|osd| used(*osd, usage)).fold(0.0, f64::max) > usage.summary.average_utilization + UNEVEN
+fn is_uneven(check: &HealthCheck, usage: &OsdDf) -> bool {
+    let fullest = osds_of(check).into_iter().filter_map(|osd| used(osd, usage)).fold(0.0, f64::max);
+    fullest > usage.summary.average_utilization + UNEVEN
 }
 
 fn used(osd: i64, usage: &OsdDf) -> Option<f64> {

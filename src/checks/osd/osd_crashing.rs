@@ -4,18 +4,18 @@ use jiff::SignedDuration;
 
 use super::crash_reasons::reason;
 use super::memory_target::{Starved, starved};
-use super::{changed_chunks, deployment, drains_held, lost_encryption, meanwhile, memory_target, names};
+use super::{changed_chunks, drains_held, id_of, lost_encryption, meanwhile, memory_target, names, of_osds};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, Place, Remedy, Text};
-use crate::checks::ceph::{ceph_command, patch_cluster};
+use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity};
+use crate::checks::ceph::{ceph_command, offered, or_advice};
 use crate::checks::known::cure_of;
-use crate::checks::node::{daemon_of, probes};
+use crate::checks::node::probes;
 use crate::checks::opr;
 use crate::checks::opr::older;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled};
 use crate::knowledge::{Failure, Step, Words};
-use crate::objects::kube::{ContainerStatus, Event, Pod};
+use crate::objects::kube::{ContainerStatus, Pod};
 use crate::say;
 
 check! {
@@ -59,9 +59,8 @@ struct Crash<'s> {
     row: &'s PodRow,
     status: &'s ContainerStatus,
     reason: Option<&'static Failure>,
-    line: Option<&'s LogLine>,
-    /// The probe for which the kubelet ended it.
-    probe: Option<&'s Event>,
+    /// The words that tell it.
+    told: Option<Evidence>,
     /// Where it ended in the code for erasure-coded pools.
     coding: Option<&'s LogLine>,
 }
@@ -78,13 +77,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let logs = facts.each(down, |facts, (row, status)| last_words(facts, row, status))?;
     let mut crashes = Vec::new();
     for ((row, status), log) in logs.seen {
-        let Some(id) = row.daemon_id("rook-ceph-osd-").and_then(|id| id.parse().ok()) else { continue };
+        let Some(id) = id_of(row) else { continue };
         let killed = status.terminated().and_then(|end| Step::OsdStart.failure(&end.reason));
-        let told = log.filter(|_| killed.is_none()).and_then(reason);
-        let (reason, line) = (killed.or(told.map(|(reason, _)| reason)), told.map(|(_, line)| line));
-        let probe = if reason.is_none() { probe(facts, row, status)? } else { None };
-        let coding = log.filter(|_| reason.is_none() && probe.is_none()).and_then(changed_chunks::in_coding);
-        crashes.push(Crash { id, row, status, reason, line, probe, coding });
+        let (reason, told) = match (killed, log.and_then(reason)) {
+            (Some(killed), _) => (Some(killed), None),
+            (None, Some((reason, line))) => (Some(reason), Some(Evidence::log(&row.ns, &row.name, &status.name, line))),
+            (None, None) => probe(facts, row, status)?.unzip(),
+        };
+        let coding = log.filter(|_| reason.is_none()).and_then(changed_chunks::in_coding);
+        crashes.push(Crash { id, row, status, reason, told, coding });
     }
     let crashing = together(crashes);
     let tree = if crashing.is_empty() { None } else { facts.osd_tree().settled()?.ok() };
@@ -132,59 +133,33 @@ fn last_words<'s>(facts: &Facts<'s>, row: &PodRow, status: &ContainerStatus) -> 
     let over = status.state.terminated.is_some();
     let (ns, pod) = (&row.ns, &row.name);
     let log = if over { facts.log(ns, pod, &status.name) } else { facts.previous_log(ns, pod, &status.name) };
-    let Ok(log) = log.settled()? else { return Ok(None) };
-    Ok(Some(log))
+    offered(log)
 }
 
 /// OSDs that crash for one reason share a finding, unless the reason is their own disk or unknown.
 fn together(crashes: Vec<Crash<'_>>) -> Vec<Vec<Crash<'_>>> {
     let mut groups: BTreeMap<(String, i64), Vec<Crash<'_>>> = BTreeMap::new();
     for crash in crashes {
-        let key = match crash.reason {
-            Some(reason) if !reason.alone => (reason.why().english(), 0),
-            Some(reason) => (reason.why().english(), crash.id),
-            None => crash.probe.map_or((String::new(), crash.id), |probe| (is_of_start(probe).to_string(), 0)),
-        };
+        let why = crash.reason.map(|reason| reason.why().english()).unwrap_or_default();
+        let key = (why, if crash.reason.is_none_or(|reason| reason.alone) { crash.id } else { 0 });
         groups.entry(key).or_default().push(crash);
     }
     groups.into_values().collect()
 }
 
 /// The probe for which the kubelet ended a container: by a signal.
-fn probe<'s>(facts: &Facts<'s>, row: &PodRow, status: &ContainerStatus) -> Result<Option<&'s Event>, Gap> {
+fn probe(
+    facts: &Facts<'_>,
+    row: &PodRow,
+    status: &ContainerStatus,
+) -> Result<Option<(&'static Failure, Evidence)>, Gap> {
     const SIGNALS: &[i32] = &[137, 143];
     if !status.terminated().is_some_and(|end| SIGNALS.contains(&end.exit_code)) {
         return Ok(None);
     }
     let startup = probes::failed(facts, &row.ns, &row.name, probes::STARTUP)?;
-    Ok(startup.or(probes::failed(facts, &row.ns, &row.name, probes::LIVENESS)?))
-}
-
-/// OSDs that are ended before they have started. What they are busy with stands in their logs.
-fn ended_by_probe(cluster: &Cluster, who: Text, probe: &Event) -> (Text, Remedy) {
-    const LONGER: &str = r#""healthCheck":{"startupProbe":{"osd":{"probe":{"initialDelaySeconds":10,"periodSeconds":10,"timeoutSeconds":5,"failureThreshold":720}}}}"#;
-    const OFF: &str = r#""healthCheck":{"livenessProbe":{"osd":{"disabled":true}}}"#;
-    let (name, remedy, setting) = if is_of_start(probe) {
-        let remedy = say!(
-            "Let the startup probe wait longer: with failureThreshold 720 an OSD has two hours for its start, as Rook 1.9.3 and later allow it. Do not delete its pod meanwhile, since it would begin again"
-        );
-        ("startup", remedy, LONGER)
-    } else {
-        let remedy = say!(
-            "Switch the liveness probe of the OSDs off until they have started: they may need long to replay their log. Do not delete their pods meanwhile, since they would begin again"
-        );
-        ("liveness", remedy, OFF)
-    };
-    let summary = say!("{} does not start: the kubelet ends it again and again, as its {} probe fails", who, name);
-    // Its socket knows the command of the probe only when the OSD has opened its store.
-    let is_early = probe.message.contains("admin_socket: invalid command");
-    let summary = if is_early { say!("{} while it is still starting", summary) } else { summary };
-    // What its log says of the reason knows better.
-    (summary, Remedy::guided(remedy).command(patch_cluster(cluster, setting)))
-}
-
-fn is_of_start(probe: &Event) -> bool {
-    probe.message.starts_with(probes::STARTUP)
+    let event = startup.or(probes::failed(facts, &row.ns, &row.name, probes::LIVENESS)?);
+    Ok(event.and_then(|event| Some((Step::OsdStart.failure(&event.message)?, Evidence::event(event)))))
 }
 
 /// It was destroyed to be replaced, and Ceph still has its number and Rook its Deployment, which finds no OSD on the disk.
@@ -207,62 +182,41 @@ fn half_replaced(cluster: &Cluster, id: i64, finding: Finding) -> Finding {
 
 /// The cure of the reason, with its commands for each of the first OSDs.
 fn cure(cluster: &Cluster, reason: &'static Failure, crashes: &[Crash<'_>]) -> Remedy {
-    let mut remedy = Remedy::guided(reason.cure());
+    let mut remedy = Remedy { is_proved: reason.alone, ..Remedy::guided(reason.cure()) };
     for crash in crashes.iter().take(4) {
+        let Cluster { ns, name, operator_ns, .. } = cluster;
         let words = [
-            ("ns", &cluster.ns),
-            ("operator_ns", &cluster.operator_ns),
-            ("cluster", &cluster.name),
+            ("ns", ns),
+            ("operator_ns", operator_ns),
+            ("cluster", name),
             ("osd", &crash.id.to_string()),
             ("node", &crash.row.node),
         ];
-        let words: Words = words.into_iter().map(|(name, word)| (name.to_owned(), word.clone())).collect();
+        let words = Words::from(words.map(|(name, word)| (name.to_owned(), word.clone())));
         let mut commands = cure_of(reason, &words).commands;
         commands.retain(|command| !remedy.commands.contains(command));
         remedy.commands.extend(commands);
     }
-    remedy
+    or_advice(remedy)
 }
 
 fn finding(cluster: &Cluster, crashes: &[Crash<'_>]) -> Option<Finding> {
     let first = crashes.first()?;
-    let ns = &cluster.ns;
-    let (container, id) = (&first.status.name, first.id);
-    let who = say!("{}", names(crashes.iter().map(|crash| crash.id)));
-    let end = first.status.terminated()?;
-    let summary = match first.reason {
-        Some(reason) => say!("{} does not start (container {}): {}", who.clone(), container, reason.why()),
-        None => say!("{} does not start: container {} ends with exit code {}", who.clone(), container, end.exit_code),
-    };
-    let remedy = match first.reason {
-        Some(reason) => Remedy { is_proved: reason.alone, ..cure(cluster, reason, crashes) },
-        None => meanwhile(
-            Remedy::guided(say!(
-                "repair the step that fails, which the last lines of its log name; leave its disk as it is"
-            )),
-            cluster,
-            id,
+    let (container, end) = (&first.status.name, first.status.terminated()?);
+    let ids = || crashes.iter().map(|crash| crash.id);
+    let (summary, remedy) = match first.reason {
+        Some(reason) => (
+            say!("{} does not start (container {}): {}", names(ids()), container, reason.why()),
+            cure(cluster, reason, crashes),
+        ),
+        None => (
+            say!("{} does not start: container {} ends with exit code {}", names(ids()), container, end.exit_code),
+            meanwhile(Remedy::guided(say!("repair the step that fails; leave its disk as it is")), cluster, first.id),
         ),
     };
-    let (summary, remedy) = match first.probe {
-        Some(probe) => ended_by_probe(cluster, who, probe),
-        None => (summary, remedy),
-    };
-    let remedy =
-        remedy.command(format!("kubectl -n {ns} logs deploy/rook-ceph-osd-{id} -c {container} --previous --tail=50"));
-    let lines = crashes.iter().take(4).flat_map(|crash| {
-        let (row, status) = (crash.row, crash.status);
-        let line = crash.line.map(|line| Evidence::log(&row.ns, &row.name, &status.name, line));
-        [Some(Evidence::pod_row(row, ns)), line].into_iter().flatten()
-    });
-    Some(
-        Finding::warning(deployment(ns, id), summary, remedy)
-            .lacks(first.reason.and_then(|reason| reason.lacks.as_deref()))
-            .also(crashes.iter().skip(1).map(|crash| deployment(ns, crash.id)))
-            .at(crashes.iter().filter_map(|crash| daemon_of(crash.row)))
-            .at(crashes.iter().map(|crash| Place::node(&crash.row.node)))
-            .since(end.finished_at)
-            .evidence(first.probe.map(Evidence::event))
-            .evidence(lines),
-    )
+    let lines = crashes.iter().take(4).flat_map(|it| [Some(Evidence::pod_row(it.row, &cluster.ns)), it.told.clone()]);
+    let finding = of_osds(cluster, Severity::Warning, ids(), summary, remedy)
+        .lacks(first.reason.and_then(|reason| reason.lacks.as_deref()))
+        .at(crashes.iter().map(|crash| Place::node(&crash.row.node)));
+    Some(finding.since(end.finished_at).evidence(lines.flatten()))
 }

@@ -2,12 +2,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::lost::{Lost, Sight, look};
 use super::lost_told::{evidence, remedy, summary, while_cordoned};
-use super::{deployment, networks, osd_of_deployment, unanswered};
+use super::{deployed, deployment, networks, unanswered};
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Place, Severity};
 use crate::checks::ceph::is_muted;
 use crate::checks::node::maintenance::in_maintenance;
-use crate::facts::{Cluster, Facts, Gap, Settled, both};
+use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 
 check! {
     /// # What it looks at
@@ -43,13 +43,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     let mut sight = look(facts)?;
     // One that has no Deployment either is OSD005's.
-    if !cluster.external && sight.lost.iter().any(|osd| osd.pods.is_none()) {
-        match facts.daemon_deployments().settled()? {
-            Ok(rows) => sight.lost.retain(|osd| {
-                osd.pods.is_some() || rows.iter().any(|row| osd_of_deployment(&row.name) == Some(osd.id))
-            }),
-            Err(unknown) => sight.blind.push(unknown),
-        }
+    if !cluster.external
+        && sight.lost.iter().any(|osd| osd.pods.is_none())
+        && let Some(deployed) = known(facts.daemon_deployments().settled()?, &mut sight.blind).map(deployed)
+    {
+        sight.lost.retain(|osd| osd.pods.is_some() || deployed.contains(&osd.id));
     }
     if sight.lost.is_empty() {
         return Ok(Answered::passed().blind(sight.blind));

@@ -1,6 +1,6 @@
 use super::crush_name;
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::{ceph_command, is_muted};
 use crate::facts::tables::NodeRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
@@ -136,17 +136,8 @@ fn whole_cluster(cluster: &Cluster, raised: &[&str], nodes: &[NodeRow]) -> Vec<F
                 (None, 1) => say!("{} is set for the whole cluster", list),
                 (None, _) => say!("{} are set for the whole cluster", list),
             };
-            let words = set.iter().filter(|flag| known(flag)).map(|flag| command_word(flag));
-            let mut unset: Vec<String> =
-                words.map(|flag| ceph_command(cluster, &format!("osd unset {flag}"))).collect();
+            let mut unset: Vec<String> = set.iter().map(|flag| unset(cluster, flag, known(flag))).collect();
             unset.dedup();
-            if unset.is_empty() {
-                unset.push(ceph_command(cluster, "osd dump"));
-                unset.push(format!(
-                    "# for each flag that was set by hand: {}",
-                    ceph_command(cluster, "osd unset <flag>")
-                ));
-            }
             let found = finding(severity, ObjectRef::cluster(cluster), summary, unset)
                 .detail(detail)
                 .evidence([Evidence::ceph("status", format!("OSDMAP_FLAGS: {} flag(s) set", raised.join(",")))]);
@@ -158,11 +149,13 @@ fn whole_cluster(cluster: &Cluster, raised: &[&str], nodes: &[NodeRow]) -> Vec<F
 }
 
 /// `pause` sets two flags and unsets both.
-fn command_word(flag: &str) -> &str {
-    if PAUSE.contains(&flag) { "pause" } else { flag }
+fn unset(cluster: &Cluster, flag: &str, is_known: bool) -> String {
+    let command =
+        ceph_command(cluster, &format!("osd unset {}", quoted(if PAUSE.contains(&flag) { "pause" } else { flag })));
+    if is_known { command } else { format!("# if it was set by hand: {command}") }
 }
 
-fn finding(severity: Severity, object: ObjectRef, summary: crate::check::Text, commands: Vec<String>) -> Finding {
+fn finding(severity: Severity, object: ObjectRef, summary: Text, commands: Vec<String>) -> Finding {
     let remedy = Remedy::proved(say!(
         "unset the flags if no maintenance is going on; first check whether an OSD is down, as Ceph copies its data elsewhere without noout"
     ));

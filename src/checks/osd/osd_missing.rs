@@ -1,13 +1,14 @@
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use super::prepare_jobs::short;
 use super::prepare_log::{Verdict, parse};
-use super::{OsdPods, by_osd, deployment, names, osd_of_deployment};
+use super::{OsdPods, by_osd, deployed, names, of_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::ceph::{ceph_command, is_new};
 use crate::checks::img::is_rolling;
 use crate::checks::opr;
+use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::lang::listed;
 use crate::objects::ceph::TreeNode;
@@ -48,7 +49,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let jobs = both(facts.prepare_jobs(), facts.prepare_pods());
     let rows = both(both(facts.daemon_deployments(), facts.osd_pods()), jobs);
     let (((deployments, pods), (jobs, prepare)), tree) = both(rows, facts.osd_tree().settled())?;
-    let deployed: BTreeSet<i64> = deployments.iter().filter_map(|row| osd_of_deployment(&row.name)).collect();
+    let deployed = deployed(deployments);
     if deployed.is_empty() && jobs.is_empty() {
         // The operator has not reached the OSDs, which OSD001 reports.
         return Ok(Answered::passed());
@@ -60,21 +61,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let severity = if at_work { Severity::Info } else { Severity::Warning };
     let few = too_few(cluster, &object.spec.storage, deployed.len(), &osds.values().collect::<Vec<_>>(), severity);
     // Where the jobs still fail, the OSDs are missing.
-    let failing = prepare.iter().filter(|pod| !pod.is_well() && !pod.node.is_empty()).map(|pod| Place::node(&pod.node));
+    let failing = prepare.iter().filter(|pod| !pod.is_well()).map(|pod| Place::node(&pod.node));
     let few = few.map(|few| few.at(failing));
-    match tree {
-        Ok(tree) => {
-            // A destroyed one waits for its new disk, which OSD013 tells.
-            // One that never started has no place in the CRUSH map.
-            let gone = tree.osds().chain(&tree.stray);
-            let gone = gone.filter(|osd| osd.reweight > 0.0 && osd.status != "destroyed");
-            let gone = gone.filter(|osd| !deployed.contains(&osd.id));
-            let gone: Vec<&TreeNode> = gone.collect();
-            let unlisted = if gone.is_empty() { Vec::new() } else { unlisted(facts, &object.spec.storage)? };
-            Ok(Answered::judged(few.into_iter().chain(without_deployment(cluster, &gone, unlisted)).collect()))
-        }
-        Err(unknown) => Ok(Answered::judged(few.into_iter().collect()).blind([unknown])),
-    }
+    // A destroyed one waits for its new disk, which OSD013 tells. One that never started has no place in the CRUSH map.
+    let all = tree.iter().flat_map(|tree| tree.osds().chain(&tree.stray));
+    let gone = all.filter(|osd| osd.reweight > 0.0 && osd.status != "destroyed" && !deployed.contains(&osd.id));
+    let gone: Vec<&TreeNode> = gone.collect();
+    let unlisted = if gone.is_empty() { Vec::new() } else { unlisted(facts, &object.spec.storage, prepare, &osds)? };
+    Ok(Answered::judged(few.into_iter().chain(without_deployment(cluster, &gone, unlisted)).collect())
+        .blind(tree.err()))
 }
 
 /// How many OSDs the devices that are named for a node make.
@@ -124,9 +119,10 @@ fn too_few(
     let sets = sets.map(|set| {
         Evidence::field(&object, "spec.storage.storageClassDeviceSets", format!("{}: count {}", set.name, set.count))
     });
-    let remedy = Remedy::open(say!("see why the prepare jobs left the devices out"))
-        .command(format!("kubectl -n {} logs -l app=rook-ceph-osd-prepare -c provision --tail=-1", cluster.ns))
-        .later("when the devices can be used, so that they are looked at again", &opr::restart(&cluster.operator_ns));
+    let remedy = Remedy::open(say!(
+        "give the prepare jobs every disk that spec.storage names, empty; then restart the operator"
+    ))
+    .later("when the devices can be used, so that they are looked at again", &opr::restart(&cluster.operator_ns));
     let summary = if short.is_empty() {
         say!("{} of {} expected OSDs are there", present, expected)
     } else {
@@ -139,12 +135,14 @@ fn too_few(
 
 /// The nodes where OSDs were made that the search after it does not show: Rook makes no Deployment for them, however
 /// often it is restarted.
-fn unlisted(facts: &Facts<'_>, storage: &Storage) -> Result<Vec<Place>, Gap> {
-    let (cluster, (pods, osds)) = both(facts.cluster(), both(facts.prepare_pods(), facts.osd_pods()))?;
-    let present = by_osd(osds);
-    let pods = short(storage, pods, &present);
+fn unlisted(
+    facts: &Facts<'_>,
+    storage: &Storage,
+    jobs: &[PodRow],
+    present: &BTreeMap<i64, OsdPods<'_>>,
+) -> Result<Vec<Place>, Gap> {
     // A log that cannot be read leaves the usual advice, and OSD003 says that it lacked data.
-    let logs = facts.each(pods, |facts, pod| facts.log(&cluster.ns, &pod.name, "provision"))?;
+    let logs = facts.each(short(storage, jobs, present), |facts, pod| facts.log(&pod.ns, &pod.name, "provision"))?;
     let made = logs.seen.iter().filter(|(_, log)| parse(log).devices.iter().any(|it| it.verdict == Verdict::Unlisted));
     Ok(made.map(|(pod, _)| Place::node(&pod.node)).collect())
 }
@@ -152,7 +150,7 @@ fn unlisted(facts: &Facts<'_>, storage: &Storage) -> Result<Vec<Place>, Gap> {
 /// OSDs that Ceph counts as in and that no Deployment runs.
 fn without_deployment(cluster: &Cluster, gone: &[&TreeNode], unlisted: Vec<Place>) -> Option<Finding> {
     let first = gone.first()?;
-    let names = names(gone.iter().map(|osd| osd.id));
+    let ids = || gone.iter().map(|osd| osd.id);
     let remedy = if unlisted.is_empty() {
         Remedy::proved(say!(
             "restart the operator, which makes the Deployment again from the disk; purge an OSD only if its data is safe"
@@ -163,13 +161,10 @@ fn without_deployment(cluster: &Cluster, gone: &[&TreeNode], unlisted: Vec<Place
         Remedy::advice(say!(
             "purge and wipe nothing: the disks are fine, but ceph-volume raw list does not show them; upgrade Rook to 1.20.4 or later, which checks each disk separately"
         ))
-        .command(format!("kubectl -n {} logs -l app=rook-ceph-osd-prepare -c provision --tail=-1", cluster.ns))
     };
-    let summary = say!("{} is in Ceph's map and has no Deployment", names);
-    let finding = Finding::warning(deployment(&cluster.ns, first.id), summary, remedy);
+    let summary = say!("{} is in Ceph's map and has no Deployment", names(ids()));
     let lines = gone.iter().map(|osd| Evidence::ceph("osd tree", format!("{} {}, in", osd.name, osd.status)));
-    let rest = gone.iter().skip(1).map(|osd| deployment(&cluster.ns, osd.id));
-    Some(finding.also(rest).at(gone.iter().map(|osd| Place::daemon("osd", osd.id))).at(unlisted).evidence(lines))
+    Some(of_osds(cluster, Severity::Warning, ids(), summary, remedy).at(unlisted).evidence(lines))
 }
 
 #[cfg(test)]

@@ -2,16 +2,16 @@ use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 
-use super::{deployment, ghost_space, names, wrong_weight};
+use super::{ghost_space, names, of_osds, one_by_one, osd_capacity, restart_osds, wrong_weight};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::ceph::ceph_command;
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::ceph::{offered, or_advice, raised};
 use crate::checks::node::quantity::{bytes, text};
 use crate::checks::opr::failures::innermost;
 use crate::checks::opr::older;
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both};
 use crate::lang::listed;
-use crate::objects::ceph::{Health, OsdDf, OsdTree, OsdUsage, Status};
+use crate::objects::ceph::{OsdDf, OsdTree, OsdUsage, Status};
 use crate::objects::kube::{Claim, Event, Pod};
 use crate::say;
 
@@ -54,20 +54,19 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if cluster.external {
         return Ok(Answered::NotApplicable("the OSDs of an external cluster live elsewhere"));
     }
-    let has_sets = !facts.ceph_cluster()?.spec.storage.storage_class_device_sets.is_empty();
-    let claims = has_sets.then(|| facts.list::<Claim>(Some(&cluster.ns), Select::label(SET))).transpose();
-    let (claims, (status, tree)) = both(claims, both(facts.ceph_status(), facts.osd_tree()))?;
-    let claims = claims.unwrap_or_default();
+    let (claims, (status, tree)) = both(claims(facts), both(facts.ceph_status(), facts.osd_tree()))?;
     let mut findings: Vec<Finding> = refused(facts, claims)?.into_iter().collect();
     let mut blind = Vec::new();
-    if !is_full(&status.health) {
+    if raised(&status.health, osd_capacity::CODES).is_empty() {
         findings.extend(unused(facts, claims, status, tree, &mut blind)?);
     }
     Ok(Answered::judged(findings).blind(blind))
 }
 
-fn is_full(health: &Health) -> bool {
-    ["OSD_FULL", "OSD_BACKFILLFULL", "OSD_NEARFULL"].iter().any(|code| health.checks.contains_key(*code))
+/// Those of the device sets.
+fn claims<'s>(facts: &Facts<'s>) -> Result<&'s [Claim], Gap> {
+    let has_sets = !facts.ceph_cluster()?.spec.storage.storage_class_device_sets.is_empty();
+    if has_sets { facts.list(Some(&facts.cluster()?.ns), Select::label(SET)) } else { Ok(&[]) }
 }
 
 /// What it has by now.
@@ -90,7 +89,7 @@ fn refused(facts: &Facts<'_>, claims: &[Claim]) -> Result<Option<Finding>, Gap> 
         Some((claim, *own.max_by_key(|event| event.last_seen())?))
     });
     let told: Vec<(&Claim, &Event)> = told.collect();
-    let Some((first, event)) = told.first() else { return Ok(None) };
+    let Some((_, event)) = told.first() else { return Ok(None) };
     let objects: Vec<ObjectRef> = told.iter().map(|(claim, _)| ObjectRef::of::<Claim>(&claim.metadata)).collect();
     let summary = say!(
         "the volumes of OSDs cannot be enlarged ({}): {}",
@@ -99,10 +98,9 @@ fn refused(facts: &Facts<'_>, claims: &[Claim]) -> Result<Option<Finding>, Gap> 
     );
     let remedy = Remedy::open(say!(
         "repair what the end of the message names; the resizer tries again by itself. Then restart these OSDs one by one, so that they take the new size"
-    ))
-    .command(format!("kubectl -n {} describe pvc {}", first.metadata.namespace, first.metadata.name));
+    ));
     Ok(Some(
-        Finding::warning(objects[0].clone(), summary, remedy)
+        Finding::warning(objects[0].clone(), summary, or_advice(remedy))
             .also(objects.iter().skip(1).cloned())
             .detail("refused")
             .since(told.iter().filter_map(|(_, event)| event.first_seen()).min())
@@ -112,9 +110,7 @@ fn refused(facts: &Facts<'_>, claims: &[Claim]) -> Result<Option<Finding>, Gap> 
 
 /// Why OSDs are full though their disks were enlarged. That of weights is told by who asks.
 pub(super) fn behind(facts: &Facts<'_>) -> Result<Option<Finding>, Gap> {
-    let has_sets = !facts.ceph_cluster()?.spec.storage.storage_class_device_sets.is_empty();
-    let ns = &facts.cluster()?.ns;
-    let claims = if has_sets { facts.list::<Claim>(Some(ns), Select::label(SET)).settled()?.ok() } else { None };
+    let claims = offered(claims(facts))?;
     let (status, tree) = both(facts.ceph_status().settled(), facts.osd_tree().settled())?;
     let (Ok(status), Ok(tree)) = (status, tree) else { return Ok(None) };
     let found = unused(facts, claims.unwrap_or_default(), status, tree, &mut Vec::new())?;
@@ -146,9 +142,8 @@ fn unused(
     if !old.is_empty() {
         return Ok(Some(not_taken(cluster, &old)));
     }
-    let ghosts = ghost_space::find(usage);
-    if !ghosts.is_empty() {
-        return Ok(Some(ghost_space::finding(cluster, &ghosts)));
+    if let Some(ghosts) = ghost_space::finding(cluster, &ghost_space::find(usage)) {
+        return Ok(Some(ghosts));
     }
     // A new OSD may get its weight step by step; one whose disk was enlarged has that of a disk like the others.
     let fits = |osd: &OsdUsage| (osd.crush_weight * TIB / (osd.kb * 1024.0) - 1.0).abs() < 2.0 * LOST;
@@ -198,12 +193,7 @@ fn not_taken(cluster: &Cluster, old: &[Old<'_>]) -> Finding {
     let remedy = Remedy::proved(say!(
         "restart these OSDs one by one, each time with all PGs clean: an OSD takes the size of its disk only when it starts. Rook before 1.17.3 restarts them before the volume has grown; later ones wait for it"
     ));
-    let restart =
-        |it: &Old<'_>| format!("kubectl -n {} rollout restart deployment rook-ceph-osd-{}", cluster.ns, it.osd.id);
-    let remedy = old.iter().take(SHOWN).enumerate().fold(remedy, |remedy, (at, it)| match at {
-        0 => remedy.command(restart(it)),
-        _ => remedy.later("when all PGs are active+clean again", &restart(it)),
-    });
+    let remedy = one_by_one(remedy, old.iter().take(SHOWN).map(|it| restart_osds(cluster, [it.osd.id])));
     let told = old.iter().take(4).flat_map(|it| {
         let claim = ObjectRef::of::<Claim>(&it.claim.metadata);
         [
@@ -211,7 +201,7 @@ fn not_taken(cluster: &Cluster, old: &[Old<'_>]) -> Finding {
             Evidence::field(&claim, "status.capacity.storage", size(it.claim)),
         ]
     });
-    told_of(cluster, old.iter().map(|it| it.osd.id), summary, remedy).detail("size").evidence(told)
+    of_osds(cluster, Severity::Warning, old.iter().map(|it| it.osd.id), summary, remedy).detail("size").evidence(told)
 }
 
 fn too_light(cluster: &Cluster, osds: &[&OsdUsage]) -> Finding {
@@ -222,26 +212,9 @@ fn too_light(cluster: &Cluster, osds: &[&OsdUsage]) -> Finding {
     let remedy = Remedy::proved(say!(
         "give them the weight of their size, one by one: Ceph then moves data to them by itself. For OSDs on PVCs Rook 1.15 and later does it with spec.storage.allowOsdCrushWeightUpdate: true in the CephCluster"
     ));
-    let remedy = osds.iter().take(SHOWN).fold(remedy, |remedy, osd| {
-        let weight = osd.kb * 1024.0 / TIB;
-        remedy.command(ceph_command(cluster, &format!("osd crush reweight osd.{} {weight:.5}", osd.id)))
-    });
+    let remedy = one_by_one(remedy, osds.iter().take(SHOWN).map(|osd| wrong_weight::reweight(cluster, osd)));
     let told = osds.iter().take(4).map(|osd| {
         Evidence::ceph("osd df", format!("osd.{}: weight {:.3}, size {}", osd.id, osd.crush_weight, gib(osd)))
     });
-    told_of(cluster, osds.iter().map(|osd| osd.id), summary, remedy).detail(WEIGHT).evidence(told)
-}
-
-/// A warning about OSDs.
-pub(super) fn told_of(
-    cluster: &Cluster,
-    osds: impl Iterator<Item = i64>,
-    summary: crate::check::Text,
-    remedy: Remedy,
-) -> Finding {
-    let osds: Vec<i64> = osds.collect();
-    let objects: Vec<ObjectRef> = osds.iter().map(|osd| deployment(&cluster.ns, *osd)).collect();
-    Finding::warning(objects[0].clone(), summary, remedy)
-        .also(objects.into_iter().skip(1))
-        .at(osds.iter().map(|osd| Place::daemon("osd", osd)))
+    of_osds(cluster, Severity::Warning, osds.iter().map(|osd| osd.id), summary, remedy).detail(WEIGHT).evidence(told)
 }

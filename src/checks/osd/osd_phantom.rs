@@ -1,10 +1,10 @@
 use std::collections::BTreeSet;
 
 use super::half_made::{self, half_made};
-use super::{by_osd, deployment, names, osd_of_deployment, own_fsid};
+use super::{by_osd, deployed, deployment, names, of_osds, own_fsid};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::ceph::{ceph_command, is_new, osds_of, toned};
+use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
+use crate::checks::ceph::{ceph_command, is_new, or_advice, osds_of, quoted_codes, toned};
 use crate::checks::img::is_rolling;
 use crate::checks::opr::restart;
 use crate::facts::tables::PodRow;
@@ -67,7 +67,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let ((tree, deployments), prepare) =
         both(both(facts.osd_tree(), facts.daemon_deployments()), facts.prepare_pods())?;
-    let deployed: BTreeSet<i64> = deployments.iter().filter_map(|row| osd_of_deployment(&row.name)).collect();
+    let deployed = deployed(deployments);
     let object = facts.ceph_cluster()?;
     // Between the preparing of a disk and its Deployment an OSD is in the map alone.
     let at_work = is_new(object, facts.now())
@@ -94,7 +94,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // While a job fails on the disk of an OSD that is asked for, what looks left over is that OSD.
     let failing: Vec<&PodRow> = prepare.iter().filter(|pod| !pod.is_well() && !pod.is_new()).collect();
     let kind = if failing.is_empty() { Kind::Left } else { Kind::Unmade };
-    let nodes = failing.iter().filter(|pod| !pod.node.is_empty()).map(|pod| Place::node(&pod.node));
+    let nodes = failing.iter().map(|pod| Place::node(&pod.node));
     let findings = [
         told(cluster, kind, &left).map(|it| it.at(nodes)),
         told(cluster, Kind::Unstarted, &unstarted).map(|it| half_made::by_limit(cluster, object, it)),
@@ -144,89 +144,69 @@ enum Kind {
 }
 
 fn told(cluster: &Cluster, kind: Kind, osds: &[&TreeNode]) -> Option<Finding> {
-    let first = osds.first()?;
-    let who = names(osds.iter().map(|osd| osd.id));
+    let first = osds.first()?.id;
+    let ids = || osds.iter().map(|osd| osd.id);
+    let (who, restart) = (names(ids()), restart(&cluster.operator_ns));
     let (severity, summary, remedy) = match kind {
         Kind::Left => (
             Severity::Warning,
             say!("left over from a removal: {} is down and out in Ceph's map and has no Deployment", who),
-            say!(
+            Remedy::proved(say!(
                 "if its disk is not needed any more and safe-to-destroy agrees, purge it (ceph osd purge {} --yes-i-really-mean-it); else restart the operator, which makes the Deployment again from the disk",
-                first.id
-            ),
+                first
+            ))
+            .later("if its disk is still needed", &restart),
         ),
         Kind::Unmade => (
             Severity::Warning,
             say!("{} is down and out in Ceph's map and has no Deployment, while the job that would make it fails", who),
-            say!("repair the prepare job, which then finds the disk with its data; purge nothing before that"),
+            Remedy::proved(say!(
+                "repair the prepare job, which then finds the disk with its data; purge nothing before that"
+            )),
         ),
         Kind::Unstarted => (
             Severity::Warning,
             say!("{} has a number and never ran: the making of its disk was broken off", who),
-            say!(
+            Remedy::proved(say!(
                 "purge it (ceph osd purge {} --yes-i-really-mean-it), as nothing was ever written to it. Then find the disk that was half made: the logs of the prepare jobs call it used, no OSD runs on it, and ceph-volume lists no other OSD on it. Wipe that disk and restart the operator, which makes a new OSD",
-                first.id
-            ),
+                first
+            ))
+            .later("when that disk is empty", &restart),
         ),
         Kind::Destroyed => (
             Severity::Info,
             say!("destroyed and not made again yet: {}", who),
-            say!("wait while its disk is being replaced; else purge it once its data is elsewhere"),
+            Remedy::proved(say!("wait while its disk is being replaced; else purge it once its data is elsewhere")),
         ),
         Kind::Stopped => (
             Severity::Info,
             say!("taken out of service: {} is down and out, and its Deployment has no pod", who),
-            say!("scale its Deployment up again, unless it was taken out on purpose and will be purged"),
+            Remedy::proved(say!(
+                "scale its Deployment up again, unless it was taken out on purpose and will be purged"
+            )),
         ),
     };
-    let remedy = match kind {
-        Kind::Left => Remedy::proved(remedy).later("if its disk is still needed", &restart(&cluster.operator_ns)),
-        Kind::Unstarted => Remedy::proved(remedy).later("when that disk is empty", &restart(&cluster.operator_ns)),
-        _ => Remedy::proved(remedy),
-    };
-    let remedy = remedy
-        .command(ceph_command(cluster, "osd tree down"))
-        .command(ceph_command(cluster, &format!("osd safe-to-destroy {}", first.id)));
+    let remedy = remedy.command(ceph_command(cluster, &format!("osd safe-to-destroy {first}")));
     let lines = osds.iter().map(|osd| {
         let weight = if osd.reweight == 0.0 { "out" } else { "in" };
         Evidence::ceph("osd tree", format!("{} {}, {weight}", osd.name, osd.status))
     });
-    Some(
-        Finding::new(severity, deployment(&cluster.ns, first.id), summary, remedy)
-            .also(osds.iter().skip(1).map(|osd| deployment(&cluster.ns, osd.id)))
-            .at(osds.iter().map(|osd| Place::daemon("osd", osd.id)))
-            .evidence(lines),
-    )
+    Some(of_osds(cluster, severity, ids(), summary, remedy).evidence(lines))
 }
 
 /// OSD_ORPHAN: `osd.7 exists in crush map but not in osdmap`.
 fn in_crush_alone(cluster: &Cluster, check: &HealthCheck, osds: &BTreeSet<i64>) -> Finding {
     // Without details nobody knows which, and the code stands all the same.
-    let object = osds.first().map_or_else(|| ObjectRef::cluster(cluster), |osd| deployment(&cluster.ns, *osd));
-    let (summary, remedy) = match osds.first() {
-        Some(first) => (
-            say!("{} is in the CRUSH map and does not exist", names(osds.iter().copied())),
-            say!(
-                "take it out of the CRUSH map, unless its Deployment is to come back: ceph osd crush rm osd.{}",
-                first
-            ),
-        ),
-        None => (
-            say!("an OSD is in the CRUSH map and does not exist"),
-            say!("take that OSD out of the CRUSH map (ceph osd crush rm), unless its Deployment is to come back"),
-        ),
-    };
-    let remedy = osds.iter().fold(Remedy::proved(remedy), |remedy, osd| {
-        remedy
-            .later("unless its Deployment is to come back", &ceph_command(cluster, &format!("osd crush rm osd.{osd}")))
-    });
-    let remedy = remedy.command(ceph_command(cluster, "osd tree"));
-    Finding::new(toned(check, Severity::Warning), object, summary, remedy)
-        .also(osds.iter().skip(1).map(|osd| deployment(&cluster.ns, *osd)))
+    let who = if osds.is_empty() { say!("an OSD") } else { say!("{}", names(osds.iter().copied())) };
+    let summary = say!("{} is in the CRUSH map and does not exist", who);
+    let remedy = Remedy::proved(say!(
+        "take that OSD out of the CRUSH map (ceph osd crush rm), unless its Deployment is to come back"
+    ));
+    let removals = osds.iter().map(|osd| ceph_command(cluster, &format!("osd crush rm osd.{osd}")));
+    let remedy = removals.fold(remedy, |remedy, remove| remedy.later("unless its Deployment is to come back", &remove));
+    of_osds(cluster, toned(check, Severity::Warning), osds.iter().copied(), summary, or_advice(remedy))
         .detail("OSD_ORPHAN")
-        .at(osds.iter().map(|osd| Place::daemon("osd", osd)))
-        .evidence([Evidence::ceph("health detail", &check.summary.message)])
-        .evidence(check.details().take(4).map(|detail| Evidence::ceph("health detail", detail)))
+        .evidence(quoted_codes(&[("OSD_ORPHAN", check)]))
 }
 
 fn without_osd(cluster: &Cluster, osds: &BTreeSet<i64>) -> Option<Finding> {
@@ -236,8 +216,7 @@ fn without_osd(cluster: &Cluster, osds: &BTreeSet<i64>) -> Option<Finding> {
     let remedy = Remedy::proved(say!(
         "if somebody purged the OSD, delete its Deployment, which was left behind, and use the disk again only when all placement groups are active+clean. If nobody did, the monitors may run on an older store: then keep Deployment and disk, which may hold the only copy of some data"
     ))
-    .later("if it was purged", &format!("kubectl -n {ns} delete deployment {}", deployments.join(" ")))
-    .command(ceph_command(cluster, "pg stat"));
+    .later("if it was purged", &format!("kubectl -n {ns} delete deployment {}", deployments.join(" ")));
     unknown_to_ceph(cluster, Severity::Warning, osds, summary, remedy)
 }
 
@@ -270,10 +249,5 @@ fn unknown_to_ceph(
     remedy: Remedy,
 ) -> Option<Finding> {
     let line = Evidence::ceph("osd tree", format!("no {}", names(osds.iter().copied())));
-    Some(
-        Finding::new(severity, deployment(&cluster.ns, *osds.first()?), summary, remedy)
-            .also(osds.iter().skip(1).map(|osd| deployment(&cluster.ns, *osd)))
-            .at(osds.iter().map(|osd| Place::daemon("osd", osd)))
-            .evidence([line]),
-    )
+    (!osds.is_empty()).then(|| of_osds(cluster, severity, osds.iter().copied(), summary, remedy).evidence([line]))
 }

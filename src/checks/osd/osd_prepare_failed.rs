@@ -1,11 +1,15 @@
+use super::crash_reasons::first_told;
 use super::half_made::half_made;
 use super::prepare_hangs::hanging;
+use super::prepare_jobs::once_more;
+use super::prepare_log::quote;
 use super::{by_osd, on_partition, own_fsid};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text, quote};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::opr::failures::innermost;
 use crate::facts::tables::{JobRow, PodRow};
-use crate::facts::{Cluster, Facts, Gap, Log, both, kinds};
+use crate::facts::{Cluster, Facts, Gap, Log, LogLine, both, kinds};
+use crate::knowledge::Step;
 use crate::say;
 use crate::state::State;
 
@@ -50,13 +54,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (severity, state) =
         if osds.is_empty() { (Severity::Critical, State::OsdsMade) } else { (Severity::Warning, State::Disks) };
     let findings = failed.iter().map(|(job, pod)| {
-        let of_job = before.seen.iter().chain(&logs.seen).filter(|((of, _), _)| of.name == job.name);
-        let log = of_job.map(|(_, log)| *log).find(|log| reason(log).is_some());
-        let finding = finding(cluster, job, *pod, log, severity).denies(state);
-        match log {
-            Some(log) => own_fsid::of_job(facts, log, finding),
-            None => Ok(finding),
-        }
+        let mut of_job = before.seen.iter().chain(&logs.seen).filter(|((of, _), _)| of.name == job.name);
+        let reason = of_job.find_map(|(_, log)| reason(log));
+        let line = reason.as_ref().map(|reason| reason.line);
+        own_fsid::of_job(facts, line, finding(cluster, job, *pod, reason, severity).denies(state))
     });
     let mut findings = findings.collect::<Result<Vec<Finding>, Gap>>()?;
     let hanging = hanging(facts, pods)?.into_iter();
@@ -76,124 +77,79 @@ fn failure<'r>(job: &'r JobRow, pods: &'r [PodRow]) -> Option<(&'r JobRow, Optio
     (job.status == "Failed" || unfinished).then_some((job, pod))
 }
 
-fn finding(cluster: &Cluster, job: &JobRow, pod: Option<&PodRow>, log: Option<&Log>, severity: Severity) -> Finding {
-    let ns = &cluster.ns;
-    let object = ObjectRef::new(kinds::JOB, ns, &job.name);
-    let reason = log.and_then(reason);
-    let what = reason.as_ref().map_or_else(|| say!("no known reason in its log"), |(text, ..)| text.clone());
+fn finding(
+    cluster: &Cluster,
+    job: &JobRow,
+    pod: Option<&PodRow>,
+    reason: Option<Reason<'_>>,
+    severity: Severity,
+) -> Finding {
+    let object = ObjectRef::new(kinds::JOB, &cluster.ns, &job.name);
+    let (why, remedy, line) = match reason {
+        Some(Reason { why, remedy, line }) => (why, remedy, Some(line)),
+        None => (
+            say!("no known reason in its log"),
+            Remedy::guided(say!("delete the job and restart the operator, so that it runs again")),
+            None,
+        ),
+    };
     let on = pod.map_or("", |pod| pod.node.as_str());
     let summary = if on.is_empty() {
-        say!("the job {} failed: {}", job.name, what)
+        say!("the job {} failed: {}", job.name, why)
     } else {
-        say!("the job {} failed on {}: {}", job.name, on, what)
+        say!("the job {} failed on {}: {}", job.name, on, why)
     };
-    let remedy = reason.as_ref().map_or_else(
-        || say!("read the log, repair what it names, then delete the job and restart the operator"),
-        |(_, remedy, _)| remedy.clone(),
-    );
-    // Which device it was is the nearest cause, and the job goes on without it.
-    let is_of_volume = reason.as_ref().is_some_and(|(.., mark)| *mark == VOLUME_FAILED);
-    let names_device = is_of_volume && log.is_some_and(|log| refused_device(log).is_some());
-    let remedy = if names_device { Remedy::proved(remedy) } else { Remedy::guided(remedy) };
-    let remedy = remedy
-        .command(format!("kubectl -n {ns} logs job/{} -c provision --tail=100", job.name))
-        .command(format!("kubectl -n {ns} delete job {}", job.name))
-        .command(format!("kubectl -n {} rollout restart deployment rook-ceph-operator", cluster.operator_ns));
     let state = format!("{} {}", job.status, job.completions);
-    let line = reason.and_then(|(_, _, mark)| Some((mark, log?, pod?)));
-    Finding::new(severity, object.clone(), summary, remedy)
-        .at((!on.is_empty()).then(|| Place::node(on)))
+    Finding::new(severity, object.clone(), summary, once_more(remedy, cluster, &job.name))
+        .at([Place::node(on)])
         .evidence([Evidence::field(&object, "status", state.trim())])
-        .evidence(pod.map(|pod| Evidence::pod_row(pod, ns)))
-        .evidence(line.and_then(|(mark, log, pod)| quote(ns, &pod.name, "provision", log, &[mark])))
+        .evidence(pod.map(|pod| Evidence::pod_row(pod, &cluster.ns)))
+        .evidence(pod.zip(line).map(|(pod, line)| quote(pod, line)))
 }
 
-const VOLUME_FAILED: &str = "failed to run ceph-volume";
-/// The words before it gave up.
-const LAST_WORDS: &str = " C | rookcmd: ";
+/// Why a job failed, and the line that tells it.
+struct Reason<'l> {
+    why: Text,
+    remedy: Remedy,
+    line: &'l LogLine,
+}
+
+fn reason(log: &Log) -> Option<Reason<'_>> {
+    let lines: Vec<&LogLine> = log.lines.iter().rev().collect();
+    let Some((failure, line)) = first_told(Step::OsdPrepare.failures(), &lines) else { return last_words(log) };
+    // That ceph-volume failed says less than at which device, and why.
+    refused_device(line).or(Some(Reason { why: failure.why(), remedy: Remedy::guided(failure.cure()), line }))
+}
 
 /// The device at which ceph-volume failed, with its error: `command 'ceph-volume … --data /dev/sdb' failed: (5)
-/// Input/output error: exit status 1`. Those that come after it on the node wait for that, too.
-fn refused_device(log: &Log) -> Option<(Text, Text, &'static str)> {
-    let text = &log.last(VOLUME_FAILED)?.text;
-    let device = text.split_once("--data ")?.1.split(['\'', ' ', '"']).next()?;
-    let error = innermost(text.split_once("' failed: ")?.1);
-    if error.starts_with("exit status") {
-        return None;
-    }
-    let remedy = if error.contains("Input/output error") {
+/// Input/output error: exit status 1`. It is the nearest cause, and those that come after it on the node wait for it.
+fn refused_device(line: &LogLine) -> Option<Reason<'_>> {
+    let device = line.text.split_once("--data ")?.1.split(['\'', ' ', '"']).next()?;
+    let error = innermost(line.text.split_once("' failed: ")?.1);
+    let first = if error.contains("Input/output error") {
         say!(
-            "{} is broken or cannot be written: replace it, or leave it out of the devices in spec.storage of the CephCluster. Then delete the job and restart the operator: the other new disks of this node become OSDs, too",
+            "{} is broken or cannot be written: replace it, or leave it out of the devices in spec.storage of the CephCluster",
             device
         )
     } else {
-        say!(
-            "repair what the error names, or leave {} out of the devices in spec.storage of the CephCluster. Then delete the job and restart the operator: the other new disks of this node become OSDs, too",
-            device
-        )
+        say!("repair what the error names, or leave {} out of the devices in spec.storage of the CephCluster", device)
     };
-    Some((say!("ceph-volume cannot make an OSD of {}: {}", device, error), remedy, VOLUME_FAILED))
+    let remedy = say!(
+        "{}. Then delete the job and restart the operator: the other new disks of this node become OSDs, too",
+        first
+    );
+    let why = say!("ceph-volume cannot make an OSD of {}: {}", device, error);
+    (!error.starts_with("exit status")).then(|| Reason { why, remedy: Remedy::proved(remedy), line })
 }
 
-/// What the log says: the reason, what to do about it, and the words to quote.
-fn reason(log: &Log) -> Option<(Text, Text, &'static str)> {
-    let known = [
-        (
-            "binary \"lvm\" does not exist on the host",
-            say!("lvm2 is not installed on the host"),
-            say!("install the package lvm2 on the host, then delete the job and restart the operator"),
-        ),
-        (
-            "failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr",
-            say!("the host's fs.aio-max-nr is used up"),
-            say!("raise fs.aio-max-nr on the host (sysctl), then delete the job and restart the operator"),
-        ),
-        (
-            "an OSD was prepared on device",
-            say!("a device was prepared and ceph-volume does not report it"),
-            say!("look at the device on the host; wipe it only if nothing on it is needed"),
-        ),
-        (
-            " a different ceph cluster ",
-            say!("its device holds an OSD of another Ceph cluster"),
-            say!(
-                "wipe the device only if that cluster (fsid in the log) is really gone, or give the PVC another volume"
-            ),
-        ),
-        (
-            "(incomplete prepare? consider wiping the disks)",
-            say!("its device was only partly prepared"),
-            say!("wipe the device if no OSD ever ran on it, then delete the job and restart the operator"),
-        ),
-        (
-            VOLUME_FAILED,
-            say!("ceph-volume failed"),
-            say!(
-                "read what ceph-volume said in the log above that line, repair it, then delete the job and restart the operator"
-            ),
-        ),
-        (
-            "authenticate timed out",
-            say!("the monitors did not answer"),
-            say!("fix the network from this node to the monitors; the job runs again"),
-        ),
-    ];
-    let found = known.into_iter().find(|(mark, ..)| log.last(mark).is_some());
-    // That ceph-volume failed says less than at which device, and why.
-    if found.as_ref().is_none_or(|(mark, ..)| *mark == VOLUME_FAILED)
-        && let Some(found) = refused_device(log)
-    {
-        return Some(found);
-    }
-    let found = found.map(|(mark, reason, remedy)| (reason, remedy, mark));
-    found.or_else(|| {
-        let line = log.last(LAST_WORDS)?;
-        let words = line.text.split_once(LAST_WORDS)?.1;
-        // Where it only tells how a command ended, the command said why before.
-        let is_bare = words.rsplit(": ").next().is_some_and(|end| end.starts_with("exit status "));
-        let said = log.lines.iter().rev().filter_map(|line| Some(line.text.split_once("error: ")?.1)).next();
-        let words = said.filter(|_| is_bare).unwrap_or(words).to_owned();
-        let remedy = say!("repair what these words name, then delete the job and restart the operator");
-        Some((say!("{}", words), remedy, LAST_WORDS))
-    })
+/// What it said before it gave up, where nobody knows the words.
+fn last_words(log: &Log) -> Option<Reason<'_>> {
+    const GIVES_UP: &str = " C | rookcmd: ";
+    let line = log.last(GIVES_UP)?;
+    let words = line.text.split_once(GIVES_UP)?.1;
+    // Where it only tells how a command ended, the command said why before.
+    let is_bare = words.rsplit(": ").next().is_some_and(|end| end.starts_with("exit status "));
+    let said = log.lines.iter().rev().find_map(|line| Some(line.text.split_once("error: ")?.1));
+    let remedy = Remedy::guided(say!("repair what these words name, then delete the job and restart the operator"));
+    Some(Reason { why: say!("{}", said.filter(|_| is_bare).unwrap_or(words)), remedy, line })
 }

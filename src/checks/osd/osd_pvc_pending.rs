@@ -4,6 +4,7 @@ use jiff::SignedDuration;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
+use crate::checks::ceph::or_advice;
 use crate::checks::node::unschedulable;
 use crate::checks::opr::older;
 use crate::facts::tables::PodRow;
@@ -144,13 +145,11 @@ fn finding(
     };
     let summary = say!("PVCs of device set {} are Pending ({}): {}", set, claims, why);
     // That there is no such class needs no further words.
-    let remedy = if class.is_none() { Remedy::proved(remedy) } else { Remedy::guided(remedy) };
+    let remedy = Remedy { is_proved: class.is_none(), ..Remedy::guided(remedy) };
     let remedy = match other_class(cluster, set, name).filter(|_| class.is_none()) {
         Some(patch) => remedy.later("to use a class that exists", &patch),
-        None => remedy,
-    }
-    .command(format!("kubectl -n {} describe pvc {}", object.namespace, object.name))
-    .command("kubectl get storageclass,pv");
+        None => or_advice(remedy),
+    };
     let volumes = objects.iter().map(|object| Place::Volume(format!("{}/{}", object.namespace, object.name)));
     let lines = group.iter().take(4).flat_map(|waiting| {
         let object = ObjectRef::of::<Claim>(&waiting.claim.metadata);
@@ -193,7 +192,7 @@ fn reason(name: &str, class: Option<&StorageClass>, waiting: &Waiting<'_>) -> (T
         ),
         Some(class) => (
             say!("{} has not provisioned them", class.provisioner),
-            say!("see that the provisioner runs, and read what the scheduler says of the prepare pod"),
+            say!("see that the provisioner runs, and that it can make volumes where the prepare pod may run"),
         ),
     }
 }

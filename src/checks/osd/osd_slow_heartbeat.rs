@@ -3,9 +3,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{names, networks, nodes_by_osd};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::ceph::{ceph_command, patch_cluster};
-use crate::facts::{self, Facts, Gap, Settled, known};
-use crate::objects::ceph::HealthCheck;
+use crate::checks::ceph::{ceph_command, or_advice, patch_cluster, raised};
+use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::say;
 
 check! {
@@ -34,6 +33,8 @@ check! {
     shows: Heartbeats,
 }
 
+const FRONT: &str = "OSD_SLOW_PING_TIME_FRONT";
+
 /// `Slow OSD heartbeats on back from osd.3 [] to osd.5 [] (down) 21408.117 msec possibly improving`
 struct Pair<'t> {
     from: i64,
@@ -42,10 +43,8 @@ struct Pair<'t> {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let (health, pods) = facts::both(facts.ceph_health(), facts.osd_pods().settled())?;
-    let sides = [("OSD_SLOW_PING_TIME_FRONT", "public"), ("OSD_SLOW_PING_TIME_BACK", "cluster")];
-    let raised: Vec<(&str, &HealthCheck)> =
-        sides.iter().filter_map(|(code, side)| Some((*side, health.checks.get(*code)?))).collect();
+    let (health, pods) = both(facts.ceph_health(), facts.osd_pods().settled())?;
+    let raised = raised(health, &[FRONT, "OSD_SLOW_PING_TIME_BACK"]);
     if raised.is_empty() {
         return Ok(Answered::passed());
     }
@@ -63,26 +62,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         None if osds.is_empty() => say!("the OSDs"),
         None => say!("{}", names(osds.iter().copied())),
     };
-    let roles: Vec<&str> = raised.iter().map(|(role, _)| *role).collect();
-    // The cluster network alone lifts both sides: one thread of the OSD waits for the other's answers.
-    let (summary, remedy) = match roles.as_slice() {
-        ["public"] => (
-            say!("heartbeats over the public network (front) are slow towards {}", where_to),
-            say!("find what slows the public network (front) towards {}", where_to),
-        ),
-        ["cluster"] => (
-            say!("heartbeats over the cluster network (back) are slow towards {}", where_to),
-            say!("find what slows the cluster network (back) towards {}", where_to),
-        ),
-        _ => (
-            say!("heartbeats over both networks (front and back) are slow towards {}", where_to),
-            say!(
-                "find what slows both networks (front and back) towards {}; a slow cluster network alone can slow both",
-                where_to
-            ),
-        ),
+    let roles: Vec<&str> = raised.iter().map(|(code, _)| if *code == FRONT { "public" } else { "cluster" }).collect();
+    let over = match roles.as_slice() {
+        ["public"] => say!("the public network (front)"),
+        ["cluster"] => say!("the cluster network (back)"),
+        _ => say!("both networks (front and back)"),
     };
-    let cluster = facts.cluster()?;
+    let summary = say!("heartbeats over {} are slow towards {}", over, where_to);
+    let remedy = say!("find what slows {} towards {}", over, where_to);
+    // One thread of the OSD waits for the other's answers.
+    let remedy = if roles.len() > 1 { say!("{}; a slow cluster network alone can slow both", remedy) } else { remedy };
     let remedy = Remedy::guided(say!(
         "{}. Check the links of these nodes: errors or drops that grow mean a cable, port or driver to repair; without them the link is full, or its MTU differs from the others",
         remedy
@@ -91,8 +80,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         osds.iter().filter_map(|osd| nodes.get(osd).copied()).filter(|_| node.is_none()).chain(node).collect();
     let remedy = hosts.iter().take(4).fold(remedy, |remedy, host| remedy.command(format!("ip -s link  # on {host}")));
     let remedy = if roles.contains(&"cluster") { without_cluster_network(facts, remedy)? } else { remedy };
-    let remedy = remedy.command(ceph_command(cluster, "health detail"));
-    let finding = Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
+    let finding = Finding::new(severity, ObjectRef::cluster(facts.cluster()?), summary, or_advice(remedy))
         .at(osds.iter().map(|id| Place::daemon("osd", id)))
         .at(node.map(Place::node))
         .at(networks(facts, &roles)?)
@@ -118,7 +106,7 @@ fn without_cluster_network(facts: &Facts<'_>, remedy: Remedy) -> Result<Remedy, 
     let restart = format!("kubectl -n {} rollout restart deployment rook-ceph-osd-<id>", cluster.ns);
     Ok(Remedy { summary, ..remedy }
         .later("to do without the cluster network", &remove)
-        .later("then for each OSD, with all PGs clean", &restart))
+        .later("then with the id of each OSD, one by one and with all PGs clean", &restart))
 }
 
 fn pair(text: &str) -> Option<Pair<'_>> {

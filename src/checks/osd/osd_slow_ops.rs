@@ -5,7 +5,7 @@ use jiff::SignedDuration;
 use super::{by_osd, deployment, names, networks, nodes_by_osd};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::ceph::{ceph_command, daemons, osds_of, toned, tuned};
+use crate::checks::ceph::{ceph_command, daemons, osds_of, quoted_codes, raised, tuned, worst};
 use crate::checks::opr::older;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both, known};
@@ -84,8 +84,7 @@ enum Suspect<'n> {
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (health, pods) = both(facts.ceph_health(), facts.osd_pods().settled())?;
-    let codes = WAITING.iter().chain(DISKS).chain(METADATA);
-    let raised: Vec<(&str, &HealthCheck)> = codes.filter_map(|code| Some((*code, health.checks.get(*code)?))).collect();
+    let raised = raised(health, &[WAITING, DISKS, METADATA].concat());
     if raised.is_empty() {
         return Ok(Answered::passed());
     }
@@ -97,14 +96,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         raised.iter().filter(|(code, _)| codes.contains(code)).flat_map(|(_, check)| osds_of(check)).collect()
     };
     let (waiting, slow) = (of(WAITING), of(DISKS));
-    let mons: BTreeSet<&str> = raised.iter().flat_map(|(_, check)| monitors(check)).collect();
-    let mds: BTreeSet<&str> = METADATA.iter().filter_map(|code| health.checks.get(*code)).flat_map(servers).collect();
+
     let suspect = if raised.iter().all(|(code, _)| METADATA.contains(code)) {
         Suspect::Metadata
     } else {
         suspect(&waiting, slow, &nodes)
     };
-    let finding = finding(facts.cluster()?, health, &raised, &suspect, &waiting, &mons, &mds);
+    let finding = finding(facts.cluster()?, health, &raised, &suspect, &waiting);
     // Its words are of the last day; the OSD's own log tells whether anything is slow now.
     let latched = match &suspect {
         Suspect::Disks(osds) if raised.iter().all(|(code, _)| DISKS.contains(code)) => is_over(facts, osds, rows)?,
@@ -227,13 +225,15 @@ fn finding(
     raised: &[(&str, &HealthCheck)],
     suspect: &Suspect<'_>,
     waiting: &BTreeSet<i64>,
-    mons: &BTreeSet<&str>,
-    mds: &BTreeSet<&str>,
 ) -> Finding {
-    let severity = raised.iter().map(|(_, check)| toned(check, Severity::Warning)).max().unwrap_or(Severity::Warning);
+    let mons: BTreeSet<&str> = raised.iter().flat_map(|(_, check)| monitors(check)).collect();
+    let mds: BTreeSet<&str> = METADATA.iter().filter_map(|code| health.checks.get(*code)).flat_map(servers).collect();
     let hidden = health.raised("OSDMAP_FLAGS").filter(|_| is_hidden(health));
-    let (summary, remedy) = words(suspect, waiting, mons, mds, hidden.is_some());
-    let perf = ceph_command(cluster, "osd perf");
+    let (summary, remedy) = match suspect {
+        Suspect::Monitors => in_monitors(cluster, &mons),
+        Suspect::Metadata => in_servers(cluster, &mds),
+        _ => in_osds(cluster, suspect, waiting, hidden.is_some()),
+    };
     let object = match suspect {
         _ if cluster.external => ObjectRef::cluster(cluster),
         Suspect::One(osd) => deployment(&cluster.ns, *osd),
@@ -247,103 +247,83 @@ fn finding(
             cluster.ns
         )
     });
-    let remedy = relief(cluster, suspect, mons, hidden.is_some(), Remedy::proved(remedy));
-    let remedy = [Some(perf), blocked].into_iter().flatten().fold(remedy, Remedy::command);
+    let remedy = blocked.into_iter().fold(remedy.command(ceph_command(cluster, "osd perf")), Remedy::command);
     let slow = if let Suspect::Disks(osds) = suspect { osds.clone() } else { BTreeSet::new() };
     let node = if let Suspect::Node(node) = suspect { Some(Place::node(*node)) } else { None };
-    let codes = raised.iter().map(|(code, check)| {
-        let message = check.summary.message.trim_end_matches('.');
-        Evidence::ceph("health detail", format!("[{}] {code}: {message}", check.severity))
-    });
-    let details = raised.iter().flat_map(|(_, check)| check.details().take(4));
-    Finding::new(severity, object, summary, remedy)
+    Finding::new(worst(raised, Severity::Warning), object, summary, remedy)
         .at(waiting.union(&slow).map(|osd| Place::daemon("osd", osd)))
         .at(mons.iter().map(|mon| Place::daemon("mon", mon)))
         .at(mds.iter().map(|mds| Place::daemon("mds", mds)))
         .at(node)
-        .evidence(codes)
-        .evidence(details.map(|detail| Evidence::ceph("health detail", detail.trim())))
+        .evidence(quoted_codes(raised))
         .evidence(hidden.map(|flags| Evidence::ceph("health detail", &flags.summary.message)))
 }
 
-/// What takes the load off the suspect.
-fn relief(cluster: &Cluster, suspect: &Suspect<'_>, mons: &BTreeSet<&str>, nodown: bool, remedy: Remedy) -> Remedy {
+fn in_osds(cluster: &Cluster, suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, nodown: bool) -> (Text, Remedy) {
+    let osds = names(waiting.iter().copied());
     let spare = |remedy: Remedy, osd: &i64| {
-        let (reads, out) = (format!("osd primary-affinity osd.{osd} 0"), format!("osd out osd.{osd}"));
+        let reads = ceph_command(cluster, &format!("osd primary-affinity osd.{osd} 0"));
+        let out = ceph_command(cluster, &format!("osd out osd.{osd}"));
         remedy
-            .later(
-                "while this disk is slow, so that other copies are read (1 takes it back)",
-                &ceph_command(cluster, &reads),
-            )
-            .later("if it is failing, and the others have room for its data", &ceph_command(cluster, &out))
+            .later("while this disk is slow, so that other copies are read (1 takes it back)", &reads)
+            .later("if it is failing, and the others have room for its data", &out)
     };
     match suspect {
-        Suspect::One(osd) => spare(remedy, osd),
-        // Many disks do not fail at once.
-        Suspect::Disks(osds) if osds.len() <= 2 => osds.iter().fold(remedy, spare),
-        Suspect::Metadata => remedy.later(
-            "if the disk of one OSD is failing, and the others have room for its data",
-            &ceph_command(cluster, "osd out <id>"),
-        ),
-        Suspect::Many if nodown => remedy.command(ceph_command(cluster, "osd unset nodown")),
-        Suspect::Monitors if !cluster.external => mons.iter().fold(remedy, |remedy, mon| {
-            let restart = format!("kubectl -n {} rollout restart deployment rook-ceph-mon-{mon}", cluster.ns);
-            remedy.later("if the requests stay, and only while all monitors are in quorum", &restart)
-        }),
-        _ => remedy,
-    }
-}
-
-fn words(
-    suspect: &Suspect<'_>,
-    waiting: &BTreeSet<i64>,
-    mons: &BTreeSet<&str>,
-    mds: &BTreeSet<&str>,
-    nodown: bool,
-) -> (Text, Text) {
-    let osds = names(waiting.iter().copied());
-    match suspect {
-        Suspect::Disks(slow) => (
-            say!("slow disks: BlueStore complains about {}", names(slow.iter().copied())),
-            say!(
+        Suspect::Disks(slow) => {
+            let remedy = Remedy::proved(say!(
                 "look at the latency, the SMART values and the kernel's log of these disks; the alert stays a day after its cause"
-            ),
-        ),
-        Suspect::One(_) => (
+            ));
+            // Many disks do not fail at once.
+            let remedy = slow.iter().filter(|_| slow.len() <= 2).fold(remedy, spare);
+            (say!("slow disks: BlueStore complains about {}", names(slow.iter().copied())), remedy)
+        }
+        Suspect::One(osd) => (
             say!("requests wait in {} alone, which points to its disk", osds),
-            say!("look at what these requests wait for, and at the latency of its disk"),
+            spare(Remedy::proved(say!("look at what these requests wait for, and at the latency of its disk")), osd),
         ),
         Suspect::Node(node) => (
             say!("requests wait in {}, all on node {}", osds, node),
-            say!("look at the node's network, disk controller and memory"),
+            Remedy::proved(say!("look at the node's network, disk controller and memory")),
         ),
-        Suspect::Many if nodown => (
+        _ if nodown => (
             say!("requests wait in {}, and the flag nodown hides an OSD that does not answer", osds),
-            say!("take the flag nodown away (ceph osd unset nodown); the OSD that hangs then shows as down"),
+            Remedy::proved(say!(
+                "take the flag nodown away (ceph osd unset nodown); the OSD that hangs then shows as down"
+            ))
+            .command(ceph_command(cluster, "osd unset nodown")),
         ),
-        Suspect::Many => (
+        _ => (
             say!("requests wait in {}, which points to the network or to one hung OSD", osds),
-            say!(
+            Remedy::proved(say!(
                 "look for an OSD that does not answer (it is not among those that wait), then at the network between the nodes"
-            ),
+            )),
         ),
-        Suspect::Monitors => {
-            let mons: Vec<String> = mons.iter().map(|mon| format!("mon.{mon}")).collect();
-            let summary = match mons.as_slice() {
-                [] => say!("requests wait in daemons that Ceph does not name"),
-                mons => say!("requests wait in {}", mons.join(", ")),
-            };
-            (summary, say!("check the monitor's disk and node; a restart of its pod drops requests that hang"))
-        }
-        Suspect::Metadata => {
-            let mds: Vec<String> = mds.iter().map(|mds| format!("mds.{mds}")).collect();
-            let summary = match mds.as_slice() {
-                [] => say!("an MDS waits for OSDs that are slow to take its metadata"),
-                mds => say!("{} waits for OSDs that are slow to take its metadata", mds.join(", ")),
-            };
-            (summary, say!("look for a slow disk among the OSDs of the metadata pool, and at the network to them"))
-        }
     }
+}
+
+fn in_monitors(cluster: &Cluster, mons: &BTreeSet<&str>) -> (Text, Remedy) {
+    let remedy =
+        Remedy::proved(say!("check the monitor's disk and node; a restart of its pod drops requests that hang"));
+    let remedy = mons.iter().filter(|_| !cluster.external).fold(remedy, |remedy, mon| {
+        let restart = format!("kubectl -n {} rollout restart deployment rook-ceph-mon-{mon}", cluster.ns);
+        remedy.later("if the requests stay, and only while all monitors are in quorum", &restart)
+    });
+    let who = named("mon", mons).unwrap_or(say!("daemons that Ceph does not name"));
+    (say!("requests wait in {}", who), remedy)
+}
+
+fn in_servers(cluster: &Cluster, mds: &BTreeSet<&str>) -> (Text, Remedy) {
+    let out = ceph_command(cluster, "osd out <id>");
+    let remedy =
+        Remedy::proved(say!("look for a slow disk among the OSDs of the metadata pool, and at the network to them"))
+            .later("if the disk of one OSD is failing, and the others have room for its data", &out);
+    let who = named("mds", mds).unwrap_or(say!("an MDS"));
+    (say!("{} waits for OSDs that are slow to take its metadata", who), remedy)
+}
+
+fn named(kind: &str, ids: &BTreeSet<&str>) -> Option<Text> {
+    let names: Vec<String> = ids.iter().map(|id| format!("{kind}.{id}")).collect();
+    (!names.is_empty()).then(|| say!("{}", names.join(", ")))
 }
 
 #[cfg(test)]

@@ -1,13 +1,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::heartbeats::{Silence, silence};
-use super::{OsdPods, by_osd, names, shared_ports};
+use super::heartbeats::{Silence, silences};
+use super::{OsdPods, by_osd, names, restart_osds, shared_ports};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
-use crate::facts::{Facts, Gap, both};
+use crate::checks::ceph::{acting, offered, or_advice};
+use crate::facts::{Cluster, Facts, Gap, both};
 use crate::lang::listed;
 use crate::objects::ceph::HealthCheck;
-use crate::objects::kube::Node;
 use crate::say;
 
 check! {
@@ -30,7 +30,7 @@ check! {
     /// # References
     /// Ceph: "Troubleshooting PGs", "Monitor/OSD Interaction", "Network Performance Checks".
     "OSD017" "osd-unheard" Osd,
-    needs: [CephHealth, CephStatus, OsdPods, Logs, Objects, OsdDump, Nodes],
+    needs: [CephHealth, CephStatus, OsdPods, Logs, OsdDump, Nodes],
     breaks: OsdHeard,
 }
 
@@ -44,17 +44,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::passed());
     }
     let osds = by_osd(facts.osd_pods()?);
-    let ns = facts.cluster()?.ns.as_str();
-    let read = stuck.iter().filter_map(|id| Some((*id, *osds.get(id)?.rows.first()?))).take(READ);
-    let logs = facts.each(read, |facts, (_, row)| facts.log(ns, &row.name, "osd"))?;
+    let rows = stuck.iter().filter_map(|id| osds.get(id)?.rows.first()).take(READ);
+    let logs = facts.each(rows, |facts, row| facts.log(&row.ns, &row.name, "osd"))?;
     let mut silent: BTreeMap<i64, Vec<(Silence<'_>, Evidence)>> = BTreeMap::new();
-    for ((_, row), log) in &logs.seen {
-        let lines = log.lines.iter().rev().filter_map(silence);
-        let mut told = BTreeSet::new();
-        for silence in lines.filter(|silence| told.insert(silence.osd)) {
-            let evidence = Evidence::log(ns, &row.name, "osd", silence.line);
-            silent.entry(silence.osd).or_default().push((silence, evidence));
-        }
+    for said in logs.seen.iter().flat_map(|(row, log)| silences(row, log)) {
+        silent.entry(said.0.osd).or_default().push(said);
     }
     if silent.is_empty() {
         return Ok(Answered::passed().blind(logs.blind));
@@ -75,16 +69,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         network
     );
     let odd = match nodes.iter().next() {
-        Some(node) if nodes.len() == 1 => odd_kernel(facts, node, osds.values().filter_map(OsdPods::node))?,
+        Some(node) if nodes.len() == 1 => odd_kernel(facts, node, &osds.values().filter_map(OsdPods::node).collect())?,
         _ => None,
     };
-    let remedy = remedy(ns, &unheard, &nodes, odd.as_ref());
-    let evidence: Vec<Evidence> = all().map(|(_, evidence)| evidence.clone()).take(4).collect();
+    let remedy = remedy(facts.cluster()?, &unheard, &nodes, odd.as_ref());
+
     let finding = Finding::critical(ObjectRef::cluster(facts.cluster()?), summary, remedy)
         .at(unheard.iter().map(|id| Place::daemon("osd", id)))
         .at(nodes.iter().map(|node| Place::node(*node)))
         .evidence(odd.map(|odd| odd.evidence))
-        .evidence(evidence);
+        .evidence(all().map(|(_, evidence)| evidence.clone()).take(4));
     Ok(Answered::judged(vec![shared_ports::explain(facts, finding)?]).blind(logs.blind))
 }
 
@@ -93,8 +87,7 @@ fn sharers(code: &HealthCheck) -> Vec<i64> {
     let mut counts: BTreeMap<i64, usize> = BTreeMap::new();
     let on_the_way = |text: &&str| text.contains("stuck") && (text.contains("peering") || text.contains("activating"));
     for text in code.details().filter(on_the_way) {
-        let acting = text.rsplit_once('[').and_then(|(_, rest)| rest.split(']').next()).unwrap_or_default();
-        for osd in acting.split(',').filter_map(|id| id.trim().parse().ok()) {
+        for osd in acting(text) {
             *counts.entry(osd).or_default() += 1;
         }
     }
@@ -110,27 +103,19 @@ struct Odd {
     evidence: Evidence,
 }
 
-fn odd_kernel<'n>(facts: &Facts<'_>, node: &'n str, nodes: impl Iterator<Item = &'n str>) -> Result<Option<Odd>, Gap> {
-    let names: BTreeSet<&str> = nodes.chain([node]).collect();
-    let read = facts.each(names, |facts, name| facts.object::<Node>("", name))?;
-    let kernel = |node: &Node| node.status.node_info.kernel_version.clone();
-    let kernels: BTreeMap<&str, String> =
-        read.seen.iter().filter_map(|(name, node)| Some((*name, kernel((*node)?)))).collect();
-    let Some(here) = kernels.get(node) else { return Ok(None) };
-    let others: BTreeSet<&String> =
-        kernels.iter().filter(|(name, _)| **name != node).map(|(_, kernel)| kernel).collect();
-    let elsewhere = others.first().filter(|other| others.len() == 1 && **other != here);
-    Ok(elsewhere.map(|elsewhere| Odd {
-        here: here.clone(),
-        elsewhere: (*elsewhere).clone(),
-        evidence: Evidence::field(&ObjectRef::node(node), "status.nodeInfo.kernelVersion", here),
-    }))
+fn odd_kernel(facts: &Facts<'_>, node: &str, with_osds: &BTreeSet<&str>) -> Result<Option<Odd>, Gap> {
+    let rows = offered(facts.nodes())?.unwrap_or_default().iter().filter(|row| with_osds.contains(row.name.as_str()));
+    let kernels = rows.map(|row| (row.name == node, shared_ports::release(row)));
+    let (here, others): (BTreeSet<_>, BTreeSet<_>) = kernels.partition(|(is_here, _)| *is_here);
+    let (Some((_, here)), [(_, elsewhere)]) = (here.first(), &Vec::from_iter(others)[..]) else { return Ok(None) };
+    let evidence = Evidence::field(&ObjectRef::node(node), "status.nodeInfo.kernelVersion", here);
+    Ok((here != elsewhere).then(|| Odd { here: (*here).to_owned(), elsewhere: (*elsewhere).to_owned(), evidence }))
 }
 
-fn remedy(ns: &str, osds: &[i64], nodes: &BTreeSet<&str>, odd: Option<&Odd>) -> Remedy {
+fn remedy(cluster: &Cluster, osds: &[i64], nodes: &BTreeSet<&str>, odd: Option<&Odd>) -> Remedy {
     let restart = |remedy: Remedy| match osds {
-        [osd] => remedy.command(format!("kubectl -n {ns} rollout restart deployment rook-ceph-osd-{osd}")),
-        _ => remedy,
+        [osd] => remedy.command(restart_osds(cluster, [*osd])),
+        _ => or_advice(remedy),
     };
     let names: Text = say!("{}", listed(nodes.iter().copied()));
     match odd {

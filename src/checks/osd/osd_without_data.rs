@@ -1,9 +1,9 @@
 use std::collections::BTreeSet;
 
-use super::{by_osd, deployment, names};
+use super::{by_osd, names, of_osds, wrong_weight};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
-use crate::checks::ceph::ceph_command;
+use crate::check::{Answered, Evidence, Finding, Remedy, Severity, Text};
+use crate::checks::ceph::pool_unplaceable::set_class;
 use crate::facts::{Cluster, Facts, Gap};
 use crate::lang::listed;
 use crate::objects::ceph::{OsdDf, OsdUsage};
@@ -85,37 +85,28 @@ fn of_other_class(cluster: &Cluster, osds: &[&OsdUsage], classes: &BTreeSet<&str
         *wanted
     ));
     let remedy = osds.iter().fold(remedy, |remedy, osd| {
-        remedy
-            .command(ceph_command(cluster, &format!("osd crush rm-device-class osd.{}", osd.id)))
-            .command(ceph_command(cluster, &format!("osd crush set-device-class {wanted} osd.{}", osd.id)))
+        remedy.later(&format!("if the disk of osd.{} is as fast", osd.id), &set_class(cluster, osd.id, wanted))
     });
-    let finding = finding(cluster, osds, summary, remedy);
     // Several disks of a new class were put in together, and their pool may come next.
-    let severity = if osds.len() < SEVERAL { finding.severity } else { Severity::Info };
-    Some(Finding { severity, ..finding })
+    let severity = if osds.len() < SEVERAL { Severity::Warning } else { Severity::Info };
+    Some(Finding { severity, ..finding(cluster, osds, summary, remedy) })
 }
 
 fn without_weight(cluster: &Cluster, osds: &[&OsdUsage]) -> Option<Finding> {
-    const TIB: f64 = 1_073_741_824.0;
     osds.first()?;
     let summary = say!("{} holds no data: its CRUSH weight is 0", names(osds.iter().map(|osd| osd.id)));
     let remedy = Remedy::proved(say!(
         "ask whether somebody is emptying it on purpose. If not, give it the weight of its size in TiB; Ceph then moves data to it by itself"
     ));
-    let remedy = osds.iter().fold(remedy, |remedy, osd| {
-        remedy.command(ceph_command(cluster, &format!("osd crush reweight osd.{} {:.3}", osd.id, osd.kb / TIB)))
-    });
+    let weights = osds.iter().map(|osd| wrong_weight::reweight(cluster, osd));
+    let remedy = weights.fold(remedy, |remedy, reweight| remedy.later("if nobody is emptying it", &reweight));
     Some(finding(cluster, osds, summary, remedy))
 }
 
 fn finding(cluster: &Cluster, osds: &[&OsdUsage], summary: Text, remedy: Remedy) -> Finding {
-    let objects: Vec<_> = osds.iter().map(|osd| deployment(&cluster.ns, osd.id)).collect();
     let seen = osds.iter().take(4).map(|osd| {
         let told = format!("osd.{} class {}, weight {}, 0 PGs", osd.id, osd.device_class, osd.crush_weight);
         Evidence::ceph("osd df", told)
     });
-    Finding::warning(objects[0].clone(), summary, remedy)
-        .also(objects[1..].iter().cloned())
-        .at(osds.iter().map(|osd| Place::daemon("osd", osd.id.to_string())))
-        .evidence(seen)
+    of_osds(cluster, Severity::Warning, osds.iter().map(|osd| osd.id), summary, remedy).evidence(seen)
 }

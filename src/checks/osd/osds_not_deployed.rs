@@ -1,13 +1,12 @@
+use super::deployed;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::ceph::is_new;
+use crate::checks::ceph::{edit_cluster, is_new};
 use crate::checks::opr;
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::kube::condition;
 use crate::objects::rook::CephCluster;
 use crate::say;
-
-use super::osd_of_deployment;
 
 check! {
     /// # What it looks at
@@ -41,61 +40,46 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable("the OSDs of an external cluster live elsewhere"));
     }
     let ((pods, jobs), deployments) = both(both(facts.osd_pods(), facts.prepare_jobs()), facts.daemon_deployments())?;
-    let deployed = deployments.iter().any(|row| osd_of_deployment(&row.name).is_some());
+
     let is_at_work = jobs.iter().any(|job| job.completions.starts_with("0/"));
-    if deployed || !pods.is_empty() || is_at_work {
+    if !deployed(deployments).is_empty() || !pods.is_empty() || is_at_work {
         return Ok(Answered::passed());
     }
     let object = facts.ceph_cluster()?;
-    let new = is_new(object, facts.now());
-    let finding = match jobs.len() {
-        0 => finding(object, ObjectRef::cluster(cluster), new),
-        count => nothing_made(cluster, ObjectRef::cluster(cluster), new, count),
-    };
-    Ok(Answered::judged(vec![finding]))
+    let finding = if jobs.is_empty() { not_begun(cluster, object) } else { nothing_made(cluster, jobs.len()) };
+    let severity = if is_new(object, facts.now()) { Severity::Info } else { Severity::Critical };
+    Ok(Answered::judged(vec![Finding { severity, ..finding }]))
 }
 
 /// Every node was searched for disks, and none became an OSD.
-fn nothing_made(cluster: &Cluster, object: ObjectRef, new: bool, jobs: usize) -> Finding {
-    let ns = &cluster.ns;
+fn nothing_made(cluster: &Cluster, jobs: usize) -> Finding {
     let summary = say!("the cluster has no OSD: its nodes were searched for disks, and none was made into an OSD");
-    let remedy = Remedy::guided(say!(
-        "see what the jobs say of each disk; give them empty disks that spec.storage selects, then restart the operator"
-    ))
-    .command(format!("kubectl -n {ns} logs -l app=rook-ceph-osd-prepare -c provision --tail=-1"))
-    .later("when the nodes have such disks", &opr::restart(&cluster.operator_ns));
-    let severity = if new { Severity::Info } else { Severity::Critical };
-    let ended = Evidence {
-        from: "Jobs rook-ceph-osd-prepare".to_owned(),
-        field: String::new(),
-        at: None,
-        excerpt: format!("{jobs} completed, no Deployment rook-ceph-osd"),
-    };
-    Finding::new(severity, object, summary, remedy).evidence([ended])
+    let remedy =
+        Remedy::guided(say!("give the nodes empty disks that spec.storage selects, then restart the operator"))
+            .later("when the nodes have such disks", &opr::restart(&cluster.operator_ns));
+    let excerpt = format!("{jobs} completed, no Deployment rook-ceph-osd");
+    let ended = Evidence { from: "Jobs rook-ceph-osd-prepare".to_owned(), field: String::new(), at: None, excerpt };
+    Finding::critical(ObjectRef::cluster(cluster), summary, remedy).evidence([ended])
 }
 
-fn finding(cluster: &CephCluster, object: ObjectRef, new: bool) -> Finding {
-    let status = &cluster.status;
-    let ns = &cluster.metadata.namespace;
-    let progressing = condition(&status.conditions, "Progressing");
-    let stage = progressing.map_or(status.message.as_str(), |condition| condition.message.as_str());
-    let ready = status.phase == "Ready";
-    let summary = if ready {
-        say!("the cluster is Ready and has no OSD: spec.storage selects no node or no device")
-    } else {
-        say!("no OSD was deployed: the operator stands at \"{}\"", stage)
+fn not_begun(cluster: &Cluster, CephCluster { status, .. }: &CephCluster) -> Finding {
+    let (field, stage, since) = match condition(&status.conditions, "Progressing") {
+        Some(it) => ("status.conditions[Progressing]", &it.message, it.last_transition_time),
+        None => ("status.message", &status.message, None),
     };
-    let remedy = if ready {
-        Remedy::advice(say!("name nodes and devices, or device sets, in spec.storage"))
-            .command(format!("kubectl -n {ns} edit cephcluster {}", cluster.metadata.name))
+    let (summary, remedy) = if status.phase == "Ready" {
+        (
+            say!("the cluster is Ready and has no OSD: spec.storage selects no node or no device"),
+            Remedy::advice(say!("name nodes and devices, or device sets, in spec.storage"))
+                .command(edit_cluster(cluster)),
+        )
     } else {
-        Remedy::advice(say!("fix what blocks the operator at this stage; it then creates the OSDs"))
-            .command(format!("kubectl -n {ns} get cephcluster {} -o yaml", cluster.metadata.name))
+        (
+            say!("no OSD was deployed: the operator stands at \"{}\"", stage),
+            Remedy::advice(say!("fix what blocks the operator at this stage; it then creates the OSDs")),
+        )
     };
-    let severity = if new { Severity::Info } else { Severity::Critical };
-    let since = progressing.and_then(|condition| condition.last_transition_time);
-    let field = if progressing.is_some() { "status.conditions[Progressing]" } else { "status.message" };
-    Finding::new(severity, object.clone(), summary, remedy)
-        .since(since)
-        .evidence([Evidence::field(&object, field, stage).at(since)])
+    let object = ObjectRef::cluster(cluster);
+    let evidence = Evidence::field(&object, field, stage).at(since);
+    Finding::critical(object, summary, remedy).since(since).evidence([evidence])
 }

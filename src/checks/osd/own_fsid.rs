@@ -3,12 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::OsdPods;
-use super::prepare_log::{PrepareLog, Verdict, parse};
+use super::prepare_log::{PrepareLog, Verdict, parse, quote};
+use super::{OsdPods, names};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text};
+use crate::checks::opr;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Log, Settled};
-use crate::lang::listed;
+use crate::facts::{Facts, Gap, LogLine, Settled};
 use crate::say;
 
 /// The Secret that the operator and the prepare jobs have the fsid from.
@@ -43,7 +43,7 @@ pub(super) fn found(
             Verdict::Foreign { osd, fsid } if fsid == own => {
                 osds.extend(osd.strip_prefix("osd.").and_then(|id| id.parse::<i64>().ok()));
                 nodes.insert(pod.node.as_str());
-                quotes.push(Evidence::log(&pod.ns, &pod.name, "provision", device.proof.unwrap_or(device.line)));
+                quotes.push(quote(pod, device.proof.unwrap_or(device.line)));
                 false
             }
             _ => true,
@@ -53,12 +53,21 @@ pub(super) fn found(
         return Ok(None);
     }
     let lost: Vec<i64> = osds.into_iter().filter(|osd| !present.contains_key(osd)).collect();
-    Ok(Some(finding(facts, own, &lost, &nodes)?.evidence(quotes.into_iter().take(4))))
+    let summary = if lost.is_empty() {
+        wrong(own)
+    } else {
+        say!("{}. So {} gets no Deployment", wrong(own), names(lost.iter().copied()))
+    };
+    let finding = Finding::warning(ObjectRef::cluster(facts.cluster()?), summary, remedy(facts, own)?)
+        .detail("fsid")
+        .at(nodes.into_iter().map(Place::node))
+        .at(lost.iter().map(|osd| Place::daemon("osd", osd)));
+    Ok(Some(finding.evidence([Evidence::ceph("status", format!("fsid {own}"))]).evidence(quotes.into_iter().take(4))))
 }
 
 /// The same finding about a job that failed, where the disk of its claim is that of an OSD of this cluster.
-pub(super) fn of_job(facts: &Facts<'_>, log: &Log, finding: Finding) -> Result<Finding, Gap> {
-    let Some(line) = log.last(" a different ceph cluster ") else { return Ok(finding) };
+pub(super) fn of_job(facts: &Facts<'_>, line: Option<&LogLine>, finding: Finding) -> Result<Finding, Gap> {
+    let Some(line) = line.filter(|line| line.text.contains(" a different ceph cluster ")) else { return Ok(finding) };
     let Some(own) = of_ceph(facts)?.filter(|own| line.text.contains(&format!("cluster \"{own}\""))) else {
         return Ok(finding);
     };
@@ -75,30 +84,14 @@ fn wrong(own: &str) -> Text {
 
 fn remedy(facts: &Facts<'_>, own: &str) -> Result<Remedy, Gap> {
     let cluster = facts.cluster()?;
-    let (ns, operator) = (&cluster.ns, &cluster.operator_ns);
+    let ns = &cluster.ns;
     let patch = format!(r#"{{"stringData":{{"fsid":"{own}"}}}}"#);
     Ok(Remedy::proved(say!(
         "leave the disks as they are: their data is whole. Write the fsid of Ceph into the Secret {}, then restart the operator, which makes what is missing from the disks",
         SECRET
     ))
     .command(format!("kubectl -n {ns} patch secret {SECRET} --type merge -p '{patch}'"))
-    .command(format!("kubectl -n {operator} rollout restart deployment rook-ceph-operator")))
-}
-
-fn finding(facts: &Facts<'_>, own: &str, lost: &[i64], nodes: &BTreeSet<&str>) -> Result<Finding, Gap> {
-    let cluster = facts.cluster()?;
-    let wrong = wrong(own);
-    let summary = if lost.is_empty() {
-        wrong
-    } else {
-        say!("{}. So {} gets no Deployment", wrong, listed(lost.iter().map(|osd| format!("osd.{osd}"))))
-    };
-    let ceph = Evidence::ceph("status", format!("fsid {own}"));
-    Ok(Finding::warning(ObjectRef::cluster(cluster), summary, remedy(facts, own)?)
-        .detail("fsid")
-        .at(nodes.iter().map(|node| Place::node(*node)))
-        .at(lost.iter().map(|osd| Place::daemon("osd", osd)))
-        .evidence([ceph]))
+    .command(opr::restart(&cluster.operator_ns)))
 }
 
 /// Whether the prepare jobs take the OSDs of this cluster for those of another.

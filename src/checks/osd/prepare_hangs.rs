@@ -1,11 +1,15 @@
 //! Prepare jobs that run and do nothing: a command that they wait for does not return.
 
+use std::collections::BTreeMap;
+
 use jiff::SignedDuration;
 
-use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
+use super::prepare_jobs::{job_of, once_more};
+use super::prepare_log::quote;
+use crate::check::{Finding, Place, Remedy};
 use crate::checks::opr::{ago, older};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, LogLine, kinds};
+use crate::facts::{Cluster, Facts, Gap, LogLine};
 use crate::say;
 
 /// The longest command of a prepare job, wiping a large disk, is done by then.
@@ -23,57 +27,38 @@ pub(super) fn hanging(facts: &Facts<'_>, pods: &[PodRow]) -> Result<Vec<Finding>
         let last = log.lines.last().filter(|line| older(facts, line.at, PATIENCE))?;
         Some((*pod, last, last.text.split_once(STARTS)?.1.trim()))
     });
-    let mut groups: Vec<Vec<(&PodRow, &LogLine, &str)>> = Vec::new();
+    let mut groups: BTreeMap<&str, Vec<(&PodRow, &LogLine)>> = BTreeMap::new();
     for (pod, line, command) in stands {
-        match groups.iter_mut().find(|group| group.iter().any(|(.., known)| *known == command)) {
-            Some(group) => group.push((pod, line, command)),
-            None => groups.push(vec![(pod, line, command)]),
-        }
+        groups.entry(command).or_default().push((pod, line));
     }
-    Ok(groups.iter().filter_map(|group| finding(facts, &cluster.ns, &cluster.operator_ns, group)).collect())
+    Ok(groups.iter().filter_map(|(command, group)| finding(facts, cluster, command, group)).collect())
 }
 
 fn is_new(age: &str) -> bool {
     !age.contains(['d', 'h', 'y']) && age.split('m').next().and_then(|it| it.parse().ok()).is_none_or(|it: i64| it < 20)
 }
 
-fn finding(facts: &Facts<'_>, ns: &str, operator: &str, group: &[(&PodRow, &LogLine, &str)]) -> Option<Finding> {
-    let (pod, line, command) = group.first()?;
-    let job = |pod: &PodRow| pod.name.rsplit_once('-').map_or(pod.name.clone(), |(job, _)| job.to_owned());
-    let object = |pod: &PodRow| ObjectRef::new(kinds::JOB, ns, &job(pod));
-    let since = ago(facts, line.at?);
+fn finding(facts: &Facts<'_>, cluster: &Cluster, command: &str, group: &[(&PodRow, &LogLine)]) -> Option<Finding> {
+    let (pod, line) = group.first()?;
     let device = command.split(|c: char| c.is_whitespace() || c == '\'').find(|word| word.starts_with("/dev/"));
-    let summary = match device {
-        Some(device) => say!(
-            "the search for disks hangs on {}: {} gives no answer, and {} has not returned for {}",
-            pod.node,
-            device,
-            command,
-            since
-        ),
-        None => say!("the search for disks hangs on {}: {} has not returned for {}", pod.node, command, since),
-    };
-    let remedy = match device {
-        Some(device) if device.starts_with("/dev/fd") => Remedy::guided(say!(
+    let what = say!("{} has not returned for {}", command, ago(facts, line.at?));
+    let what = device.map_or(what.clone(), |device| say!("{} gives no answer, and {}", device, what));
+    let remedy = Remedy::guided(match device {
+        Some(device) if device.starts_with("/dev/fd") => say!(
             "Remove the floppy drive {} from the virtual machine or in the firmware; until then unload its module (rmmod floppy) and put it on the blacklist. Then delete the job and restart the operator",
             device
-        )),
-        Some(device) => Remedy::guided(say!(
+        ),
+        Some(device) => say!(
             "Detach {} from the node, or repair it: the kernel log of the node says what it waits for. A command that hangs in the kernel ends only with a restart of the node. Then delete the job and restart the operator",
             device
-        )),
-        None => Remedy::guided(say!(
+        ),
+        None => say!(
             "Find out on the node what this command waits for; if it hangs in the kernel, only a reboot ends it. Then delete the job and restart the operator"
-        )),
-    };
-    let remedy = remedy
-        .command(format!("kubectl -n {ns} delete job {}", job(pod)))
-        .command(format!("kubectl -n {operator} rollout restart deployment rook-ceph-operator"));
-    Some(
-        Finding::warning(object(pod), summary, remedy)
-            .also(group.iter().skip(1).map(|(pod, ..)| object(pod)))
-            .at(group.iter().map(|(pod, ..)| Place::node(&pod.node)))
-            .since(line.at)
-            .evidence(group.iter().take(3).map(|(pod, line, _)| Evidence::log(ns, &pod.name, "provision", line))),
-    )
+        ),
+    });
+    let summary = say!("the search for disks hangs on {}: {}", pod.node, what);
+    let finding = Finding::warning(job_of(pod), summary, once_more(remedy, cluster, &job_of(pod).name))
+        .also(group.iter().skip(1).map(|(pod, _)| job_of(pod)))
+        .at(group.iter().map(|(pod, _)| Place::node(&pod.node)));
+    Some(finding.since(line.at).evidence(group.iter().take(3).map(|(pod, line)| quote(pod, line))))
 }

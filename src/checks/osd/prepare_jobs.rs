@@ -1,9 +1,12 @@
-//! Prepare jobs that made fewer OSDs than the CephCluster asks for.
+//! Prepare jobs: whose they are, and which made fewer OSDs than the CephCluster asks for.
 
 use std::collections::BTreeMap;
 
 use super::OsdPods;
+use crate::check::{ObjectRef, Remedy};
+use crate::checks::opr;
 use crate::facts::tables::PodRow;
+use crate::facts::{Cluster, kinds};
 use crate::objects::rook::Storage;
 
 /// The pods of jobs that ended well and should have made more OSDs than there are.
@@ -72,6 +75,16 @@ fn is_short(storage: &Storage, pod: &PodRow, here: usize, all: usize) -> bool {
         None if !storage.devices.is_empty() => here < storage.devices.len(),
         None => here == 0,
     }
+}
+
+/// The Job that made this pod.
+pub(super) fn job_of(pod: &PodRow) -> ObjectRef {
+    ObjectRef::new(kinds::JOB, &pod.ns, pod.name.rsplit_once('-').map_or(&pod.name, |(job, _)| job))
+}
+
+/// Adds the commands that have a job made anew.
+pub(super) fn once_more(remedy: Remedy, cluster: &Cluster, job: &str) -> Remedy {
+    remedy.command(format!("kubectl -n {} delete job {job}", cluster.ns)).command(opr::restart(&cluster.operator_ns))
 }
 
 /// Jobs are named after their node; a long name is hashed, and the pod then still runs there.

@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::check::Evidence;
+use crate::facts::tables::PodRow;
 use crate::facts::{Log, LogLine};
 
 /// Why a device was not made into an OSD.
@@ -66,6 +68,11 @@ impl Device<'_> {
     pub fn uuid(&self) -> Option<&str> {
         self.line.text.split_once("UUID=")?.1.split_whitespace().next()
     }
+
+    /// A whole disk that LVM has. A partition with LVM is the host's own.
+    fn is_of_lvm(&self) -> bool {
+        matches!(&self.verdict, Verdict::Filesystem(kind) if kind == "LVM2_member") && !is_partition(&self.name)
+    }
 }
 
 /// What the job was told to use, and what it left.
@@ -98,10 +105,7 @@ impl<'l> PrepareLog<'l> {
             _ => None,
         });
         let told: Vec<&String> = told.collect();
-        let is_of_lvm = |device: &&mut Device<'l>| {
-            device.verdict == Verdict::Filesystem("LVM2_member".to_owned()) && !is_partition(&device.name)
-        };
-        let held: Vec<_> = self.devices.iter_mut().filter(is_of_lvm).collect();
+        let held: Vec<_> = self.devices.iter_mut().filter(|device| device.is_of_lvm()).collect();
         if let Some(fsid) = told.first().filter(|_| told.len() >= held.len()) {
             for device in held {
                 device.verdict = Verdict::ForeignLvm { fsid: (*fsid).clone() };
@@ -109,40 +113,28 @@ impl<'l> PrepareLog<'l> {
             }
         }
     }
-}
 
-impl PrepareLog<'_> {
     /// An OSD on a logical volume shows as a disk that LVM has. Whose it is, is told only by how many such OSDs the node has
     /// in the end.
     fn know_own(&mut self, log: &Log) {
         const COUNTS: &[&str] = &[" ceph-volume osd devices configured", " ceph-volume lvm osd devices configured"];
-        let count = COUNTS.iter().find_map(|words| {
-            let (before, _) = log.last(words)?.text.split_once(words)?;
-            before.rsplit(' ').next()?.parse().ok()
-        });
-        // A partition with LVM is the host's own.
-        let is_of_lvm = |device: &&mut Device<'_>| {
-            device.verdict == Verdict::Filesystem("LVM2_member".to_owned()) && !is_partition(&device.name)
+        let Some(count @ 1..) = COUNTS.iter().find_map(|words| count(log, words)) else { return };
+        let held: Vec<_> = self.devices.iter_mut().filter(|device| device.is_of_lvm()).collect();
+        let verdict = if count >= held.len() {
+            Verdict::Ours { osd: "an OSD".to_owned() }
+        } else {
+            Verdict::SomeOsd { uuid: "unknown".to_owned() }
         };
-        let held: Vec<_> = self.devices.iter_mut().filter(is_of_lvm).collect();
-        let all = held.len();
-        for device in held {
-            match count.unwrap_or(0) {
-                0 => {}
-                count if count >= all => device.verdict = Verdict::Ours { osd: "an OSD".to_owned() },
-                _ => device.verdict = Verdict::SomeOsd { uuid: "unknown".to_owned() },
-            }
-        }
+        held.into_iter().for_each(|device| device.verdict = verdict.clone());
     }
 
     /// Where the node has as many OSDs in the end as devices hold one, these are its own.
     fn know_raw(&mut self, log: &Log) {
-        const COUNT: &str = " ceph-volume raw osd devices configured";
-        let told = log.last(COUNT).and_then(|line| line.text.split_once(COUNT)?.0.rsplit(' ').next()?.parse().ok());
+        let told = count(log, " ceph-volume raw osd devices configured");
         let ours = self.devices.iter().filter(|device| matches!(device.verdict, Verdict::Ours { .. })).count();
         let is_some_osd = |device: &&mut Device<'_>| matches!(device.verdict, Verdict::SomeOsd { .. });
         let held: Vec<_> = self.devices.iter_mut().filter(is_some_osd).collect();
-        if told.is_some_and(|count: usize| count >= held.len() + ours) {
+        if told.is_some_and(|count| count >= held.len() + ours) {
             held.into_iter().for_each(|device| device.verdict = Verdict::Ours { osd: "an OSD".to_owned() });
         }
     }
@@ -207,6 +199,19 @@ fn is_no_disk(name: &str) -> bool {
     let number =
         |kind: &&str| name.strip_prefix(*kind).is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
     kinds.iter().any(number)
+}
+
+/// The container of a prepare job that does the work.
+pub(super) const CONTAINER: &str = "provision";
+
+/// A line of its log.
+pub(super) fn quote(job: &PodRow, line: &LogLine) -> Evidence {
+    Evidence::log(&job.ns, &job.name, CONTAINER, line)
+}
+
+/// The number before these words, where the log has them last.
+fn count(log: &Log, words: &str) -> Option<usize> {
+    log.last(words)?.text.split_once(words)?.0.rsplit(' ').next()?.parse().ok()
 }
 
 /// What ceph-volume says, before the device, when it has made an OSD.
@@ -316,17 +321,15 @@ fn owners(log: &Log) -> BTreeMap<String, Verdict> {
             whose.insert(uuid.unwrap_or_default().to_owned(), Verdict::Ours { osd: format!("osd.{id}") });
         }
         let foreign = ["belonging to a different ceph cluster \"", "running on a different ceph cluster \""];
-        let osd = || {
-            let told = line.split("skipping ").nth(1).and_then(|rest| rest.split(':').next()).unwrap_or_default();
-            // Of logical volumes it writes `osd0`.
-            let number = told.trim_start_matches("osd").trim_start_matches('.');
-            format!("osd.{number}")
-        };
+
         if let Some(fsid) =
             foreign.iter().find_map(|words| line.split(words).nth(1)).and_then(|rest| rest.split('"').next())
             && let Some(uuid) = line.split('"').nth(1)
         {
-            whose.insert(uuid.to_owned(), Verdict::Foreign { osd: osd(), fsid: fsid.to_owned() });
+            let told = line.split("skipping ").nth(1).and_then(|rest| rest.split(':').next()).unwrap_or_default();
+            // Of logical volumes it writes `osd0`.
+            let osd = format!("osd.{}", told.trim_start_matches("osd").trim_start_matches('.'));
+            whose.insert(uuid.to_owned(), Verdict::Foreign { osd, fsid: fsid.to_owned() });
         }
     }
     whose

@@ -1,7 +1,11 @@
 //! OSDs of which two sockets have one port, as a fault of the kernel allows: answers reach the wrong one.
 
+use super::crash_reasons::SHARED_PORTS;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::known::cure_of;
+use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Settled, both};
+use crate::knowledge::{Failure, Step, Words};
 use crate::objects::ceph::{Osd, OsdDump};
 use crate::say;
 
@@ -16,43 +20,40 @@ fn find(dump: &OsdDump) -> Option<(i64, &str)> {
     dump.osds.iter().filter(|osd| osd.up == 1).find_map(|osd| Some((osd.osd, shared(osd)?)))
 }
 
-/// Whether `bind` of this kernel gives a port away twice.
+/// What is known of the fault, and which kernels have it.
+fn fault() -> Option<&'static Failure> {
+    Step::OsdStart.failures().find(|failure| failure.name == SHARED_PORTS)
+}
+
+/// Whether `bind` of this kernel gives a port away twice. Knowledge has releases with the dash that ends them.
 fn is_faulty(kernel: &str) -> bool {
-    let release = kernel.split(|c: char| !c.is_ascii_digit() && c != '.').next().unwrap_or_default();
-    ["6.0.16", "6.0.17", "6.0.18"].contains(&release)
+    fault().is_some_and(|fault| fault.is_in(&format!("{kernel}-")))
 }
 
 /// For OSDs that are up and do not hear each other. The map does not show every socket, so the release alone counts, too.
 pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap> {
     let (dump, nodes) = both(facts.osd_dump().settled(), facts.nodes().settled())?;
-    let nodes = nodes.unwrap_or_default();
-    let faulty = nodes.iter().find(|node| is_faulty(&node.kernel));
-    let kernel = faulty.or(nodes.first()).map_or("", |node| node.kernel.split(' ').next().unwrap_or_default());
+    let (nodes, Some(fault)) = (nodes.unwrap_or_default(), fault()) else { return Ok(finding) };
+    let faulty = nodes.iter().find(|node| is_faulty(release(node)));
+    let kernel = faulty.or(nodes.first()).map_or("", release);
     let (summary, proof) = match (dump.ok().and_then(find), faulty) {
         (Some((osd, address)), _) => (
-            say!(
-                "{}: the kernel of the nodes ({}) lets several sockets of an OSD have the same port, so answers get lost",
-                finding.summary,
-                kernel
-            ),
+            say!("{}: the kernel of the nodes ({}) {}", finding.summary, kernel, fault.why()),
             Evidence::ceph("osd dump", format!("osd.{osd}: public_addrs and cluster_addrs both have {address}")),
         ),
         (None, Some(node)) => (
-            say!(
-                "{}; inferred from the release of the kernel ({}): it lets several sockets of an OSD have the same port, so answers get lost",
-                finding.summary,
-                kernel
-            ),
+            say!("{}; inferred from the release of the kernel ({}): it {}", finding.summary, kernel, fault.why()),
             Evidence::field(&ObjectRef::node(&node.name), "status.nodeInfo.kernelVersion", kernel),
         ),
         (None, None) => return Ok(finding),
     };
-    let remedy = Remedy::proved(say!(
-        "Boot the nodes, one by one, with another kernel: go back to the one before the last update, or on to a later release. Linux 6.0.16 to 6.0.18 have this fault. No OSD has to be made anew"
-    ))
-    .command("kubectl get nodes -o custom-columns=NAME:.metadata.name,KERNEL:.status.nodeInfo.kernelVersion")
-    .later("with CoreOS, one node at a time", "rpm-ostree rollback --reboot  # on each node with this kernel");
+    let remedy = Remedy { is_proved: true, ..cure_of(fault, &Words::new()) };
     Ok(Finding { summary, remedy, ..finding }.evidence([proof]))
+}
+
+/// The column may have the architecture behind it.
+pub(super) fn release(node: &NodeRow) -> &str {
+    node.kernel.split(' ').next().unwrap_or_default()
 }
 
 #[cfg(test)]

@@ -1,15 +1,15 @@
 use std::collections::BTreeMap;
 
 use super::prepare_jobs::{is_wanted, short};
-use super::prepare_log::{PrepareLog, Verdict, parse};
-use super::{OsdPods, by_osd, node_names, osd_of_deployment};
+use super::prepare_log::{PrepareLog, Verdict, parse, quote};
+use super::{OsdPods, by_osd, deployed, node_names};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::ceph::is_new;
+use crate::checks::ceph::{edit_cluster, is_new};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, both};
 use crate::lang::listed;
-use crate::objects::rook::{CephCluster, Storage};
+use crate::objects::rook::Storage;
 use crate::say;
 
 check! {
@@ -47,13 +47,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ((object, prepare), osds) = both(both(facts.ceph_cluster(), facts.prepare_pods()), facts.osd_pods())?;
     let storage = &object.spec.storage;
     let present = by_osd(osds);
-    let mut findings: Vec<Finding> = ignored_nodes(object).into_iter().collect();
-    if selects_nothing(storage) && present.is_empty() {
-        let deployed = facts.daemon_deployments()?.iter().any(|row| osd_of_deployment(&row.name).is_some());
-        findings.extend((!deployed).then(|| nothing_selected(facts, object)));
+    let mut findings: Vec<Finding> = ignored_nodes(cluster, storage).into_iter().collect();
+    if selects_nothing(storage) && present.is_empty() && deployed(facts.daemon_deployments()?).is_empty() {
+        findings.push(nothing_selected(cluster, is_new(object, facts.now())));
     }
     let (unknown_nodes, blind) = node_names::unknown(facts, storage, prepare, &present)?;
-    findings.extend(node_names::finding(object, &unknown_nodes, present.is_empty()));
+    findings.extend(node_names::finding(cluster, storage, &unknown_nodes, present.is_empty()));
     let logs =
         facts.each(short(storage, prepare, &present), |facts, pod| facts.log(&cluster.ns, &pod.name, "provision"))?;
     // Where the list of nodes is ignored, no node can match it.
@@ -62,26 +61,21 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings).blind(blind).blind(logs.blind))
 }
 
-fn edit(cluster: &CephCluster) -> String {
-    format!("kubectl -n {} edit cephcluster {}", cluster.metadata.namespace, cluster.metadata.name)
-}
-
 fn is_ignored(storage: &Storage) -> bool {
     storage.use_all_nodes && storage.nodes.iter().any(|node| node.selects())
 }
 
 /// A list that has no effect. One that selects devices shows that others were not meant.
-fn ignored_nodes(cluster: &CephCluster) -> Option<Finding> {
-    let storage = &cluster.spec.storage;
+fn ignored_nodes(cluster: &Cluster, storage: &Storage) -> Option<Finding> {
     if !storage.use_all_nodes || storage.nodes.is_empty() {
         return None;
     }
     let severity = if is_ignored(storage) { Severity::Warning } else { Severity::Info };
     let names = storage.nodes.iter().map(|node| node.name.as_str()).collect::<Vec<_>>().join(", ");
-    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
+    let object = ObjectRef::cluster(cluster);
     let summary = say!("spec.storage.nodes is ignored, as useAllNodes is true: {}", names);
     let remedy = Remedy::proved(say!("set useAllNodes to false, so that the list counts; or take the list out, and choose the disks of all nodes with deviceFilter or devicePathFilter"))
-        .command(edit(cluster));
+        .command(edit_cluster(cluster));
     let evidence = Evidence::field(&object, "spec.storage", format!("useAllNodes: true, nodes: {names}"));
     Some(Finding::new(severity, object, summary, remedy).detail("useAllNodes").evidence([evidence]))
 }
@@ -91,11 +85,12 @@ fn selects_nothing(storage: &Storage) -> bool {
     !storage.use_all_nodes && storage.nodes.is_empty() && !claims
 }
 
-fn nothing_selected(facts: &Facts<'_>, cluster: &CephCluster) -> Finding {
-    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
-    let severity = if is_new(cluster, facts.now()) { Severity::Warning } else { Severity::Critical };
+fn nothing_selected(cluster: &Cluster, is_young: bool) -> Finding {
+    let object = ObjectRef::cluster(cluster);
+    let severity = if is_young { Severity::Warning } else { Severity::Critical };
     let summary = say!("spec.storage selects nothing: no nodes, no device sets, and useAllNodes is false");
-    let remedy = Remedy::guided(say!("name nodes and devices, or device sets, in spec.storage")).command(edit(cluster));
+    let remedy =
+        Remedy::guided(say!("name nodes and devices, or device sets, in spec.storage")).command(edit_cluster(cluster));
     let evidence = Evidence::field(&object, "spec.storage", "useAllNodes: false, no nodes, no storageClassDeviceSets");
     Finding::new(severity, object, summary, remedy).detail("nothing").evidence([evidence])
 }
@@ -113,21 +108,14 @@ fn on_node(
     let unlisted: Vec<&str> =
         log.devices.iter().filter(|it| it.verdict == Verdict::NotListed).map(|it| it.name.as_str()).collect();
     let others = if unlisted.is_empty() { say!("none") } else { say!("{}", unlisted.join(", ")) };
-    let (severity, summary, line) = if !log.absent.is_empty() {
+    let (summary, line) = if !log.absent.is_empty() {
         let absent = log.absent.iter().cloned().collect::<Vec<_>>().join(", ");
-        let severity = if wanted { Severity::Warning } else { Severity::Info };
-        (
-            severity,
-            say!("no device of {} matches a name in spec.storage exactly: {} (found: {})", pod.node, absent, others),
-            None,
-        )
+        (say!("no device of {} matches a name in spec.storage exactly: {} (found: {})", pod.node, absent, others), None)
     } else if wanted && is_nothing(&log) {
-        let what = selection(storage, pod);
-        (Severity::Warning, say!("no device of {} matches {} (other devices: {})", pod.node, what, others), log.nothing)
+        (say!("no device of {} matches {} (other devices: {})", pod.node, selection(storage, pod), others), log.nothing)
     } else {
         return None;
     };
-    let ns = &cluster.ns;
     let is_pattern = |device: &&str| device.contains(['[', '*', '^', '|', '$']);
     let own = storage.nodes.iter().flat_map(|node| &node.devices).chain(&storage.devices);
     let names: Vec<&str> = own.map(|device| device.name.as_str()).collect();
@@ -148,16 +136,11 @@ fn on_node(
             "correct the list or filter in spec.storage, or take the node out; the operator then runs the job again"
         )),
     }
-    .command(format!("kubectl -n {ns} logs {} -c provision", pod.name))
-    .command(format!("kubectl -n {ns} edit cephcluster {}", cluster.name));
-    let object = ObjectRef::node(&pod.node);
+    .command(edit_cluster(cluster));
+    let severity = if wanted { Severity::Warning } else { Severity::Info };
     let asked = Evidence::field(&ObjectRef::cluster(cluster), "spec.storage", selection(storage, pod).english());
-    Some(
-        Finding::new(severity, object, summary, remedy)
-            .at([Place::node(&pod.node)])
-            .evidence([asked])
-            .evidence(line.map(|line| Evidence::log(ns, &pod.name, "provision", line))),
-    )
+    let finding = Finding::new(severity, ObjectRef::node(&pod.node), summary, remedy).at([Place::node(&pod.node)]);
+    Some(finding.evidence([asked]).evidence(line.map(|line| quote(pod, line))))
 }
 
 /// What a link was meant to be: `vg/lv` and `wwn-0x5000…` are found by their paths only.

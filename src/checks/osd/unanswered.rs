@@ -5,12 +5,14 @@ use std::net::IpAddr;
 
 use jiff::SignedDuration;
 
-use super::heartbeats::{Silence, silence};
+use super::heartbeats::{Silence, silences};
 use super::lost::Lost;
-use super::{OsdPods, wrong_address};
-use crate::check::{Evidence, Finding, Remedy};
+use super::{OsdPods, restart_osds, wrong_address};
+use crate::check::{Evidence, Finding, Remedy, quote};
+use crate::checks::ceph::{offered, patch_cluster};
 use crate::checks::net::storage_networks;
-use crate::facts::{Facts, Gap, Settled};
+use crate::checks::opr::older;
+use crate::facts::{Cluster, Facts, Gap, Settled};
 use crate::lang::listed;
 use crate::objects::ceph::host;
 use crate::objects::rook::CephCluster;
@@ -35,9 +37,8 @@ pub(super) fn explain(
     if let Some(finding) = wrong_address::explain(facts, &silent, pods, &finding)? {
         return Ok(finding);
     }
-    let cluster: &CephCluster = facts.ceph_cluster()?;
-    if of_another_family(facts, cluster, &silent, pods)? {
-        return Ok(bound_to_ipv4(cluster, finding));
+    if of_another_family(facts, facts.ceph_cluster()?, &silent, pods)? {
+        return Ok(bound_to_ipv4(facts.cluster()?, &silent, finding));
     }
     unreached(facts, &silent, pods, finding)
 }
@@ -59,17 +60,15 @@ fn of_another_family(
     Ok(!addresses.is_empty() && addresses.iter().all(|it| is_ipv6(&it.ip)))
 }
 
-fn bound_to_ipv4(cluster: &CephCluster, finding: Finding) -> Finding {
+fn bound_to_ipv4(cluster: &Cluster, silent: &[i64], finding: Finding) -> Finding {
     let summary =
         say!("{}; they bind to IPv4, which is Ceph's default, but their pods have only IPv6", finding.summary);
-    let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
+
     let remedy = Remedy::proved(say!(
         "set network.ipFamily of the CephCluster to IPv6; Rook before 1.5 needs ms_bind_ipv4 = false and ms_bind_ipv6 = true in the ConfigMap rook-config-override instead. Then restart the OSDs"
     ))
-    .command(format!(
-        r#"kubectl -n {ns} patch cephcluster {name} --type merge -p '{{"spec":{{"network":{{"ipFamily":"IPv6"}}}}}}'"#
-    ))
-    .command(format!("kubectl -n {ns} rollout restart deployment -l app=rook-ceph-osd"));
+    .command(patch_cluster(cluster, r#""network":{"ipFamily":"IPv6"}"#))
+    .later("when the operator has taken it up", &restart_osds(cluster, silent.iter().copied()));
     Finding { summary, remedy, ..finding }
 }
 
@@ -80,30 +79,23 @@ fn unreached(
     pods: &BTreeMap<i64, OsdPods<'_>>,
     finding: Finding,
 ) -> Result<Finding, Gap> {
-    let ns = facts.cluster()?.ns.as_str();
     let here: BTreeSet<&str> = silent.iter().filter_map(|id| pods.get(id)?.node()).collect();
     let is_other = |pods: &&OsdPods<'_>| pods.is_well() && pods.node().is_some_and(|node| !here.contains(node));
     let others = pods.values().filter(|pods| !silent.contains(&pods.id)).filter(is_other);
     let rows = others.filter_map(|pods| pods.rows.first().copied()).take(READ);
-    let logs = facts.each(rows, |facts, row| facts.log(ns, &row.name, "osd").settled())?;
+    let logs = facts.each(rows, |facts, row| facts.log(&row.ns, &row.name, "osd"))?;
+    let said = logs.seen.iter().flat_map(|(row, log)| silences(row, log));
     let mut found: BTreeMap<i64, (Silence<'_>, Evidence)> = BTreeMap::new();
-    for (row, log) in logs.seen.iter().filter_map(|(row, log)| Some((row, log.as_ref().ok()?))) {
-        let is_new = |silence: &Silence<'_>| {
-            silence.line.at.is_none_or(|at| facts.now().duration_since(at) <= LATELY) && silent.contains(&silence.osd)
-        };
-        for silence in log.lines.iter().rev().filter_map(silence).filter(is_new) {
-            let evidence = Evidence::log(ns, &row.name, "osd", silence.line);
-            found.entry(silence.osd).or_insert((silence, evidence));
-        }
+    for said in said.filter(|(silence, _)| silent.contains(&silence.osd) && !older(facts, silence.line.at, LATELY)) {
+        found.entry(said.0.osd).or_insert(said);
     }
     if found.is_empty() {
-        return Ok(finding);
+        return Ok(finding.evidence(own_words(facts, silent, pods)?));
     }
     let addresses = listed(found.values().map(|(silence, _)| silence.address));
     let nodes = || listed(here.iter().copied());
     let summary = say!("{}; other OSDs get no answer to their heartbeats at {}", finding.summary, addresses);
-    let deployments: Vec<String> = silent.iter().map(|osd| format!("rook-ceph-osd-{osd}")).collect();
-    let restart = format!("kubectl -n {ns} rollout restart deployment {}", deployments.join(" "));
+    let restart = restart_osds(facts.cluster()?, silent.iter().copied());
     let asked: Vec<IpAddr> = found.values().filter_map(|(silence, _)| host(silence.address).parse().ok()).collect();
     let evidence: Vec<Evidence> = found.values().map(|(_, evidence)| evidence.clone()).take(2).collect();
     if let Some((network, master)) = macvlan(facts, &asked)? {
@@ -126,9 +118,17 @@ fn unreached(
         nodes()
     ));
     let remedy = here.iter().fold(remedy, |remedy, node| {
-        remedy.command(format!("firewall-cmd --permanent --add-service=ceph && firewall-cmd --reload  # on {node}"))
+        let open = format!("firewall-cmd --permanent --add-service=ceph && firewall-cmd --reload  # on {node}");
+        remedy.later("if the node runs firewalld", &open)
     });
     Ok(Finding { summary, remedy: remedy.command(restart), ..finding }.evidence(evidence))
+}
+
+/// What the first of them says itself of not being heard.
+fn own_words(facts: &Facts<'_>, silent: &[i64], pods: &BTreeMap<i64, OsdPods<'_>>) -> Result<Option<Evidence>, Gap> {
+    let Some(row) = silent.iter().find_map(|id| pods.get(id)?.rows.first()) else { return Ok(None) };
+    let log = offered(facts.log(&row.ns, &row.name, "osd"))?;
+    Ok(log.and_then(|log| quote(&row.ns, &row.name, "osd", log, &["heartbeat_check", "wrongly marked me down"])))
 }
 
 /// The storage network of kind macvlan that has one of these addresses, and its interface on the host, after a space.

@@ -59,7 +59,7 @@ fn finding(cluster: &Cluster, events: &[&Event], rows: &[VolumeRow]) -> Option<F
         claims.iter().take(4).cloned().collect::<Vec<_>>().join(", ")
     );
     let remedy = Remedy::guided(say!("bring the service back, or correct its entry (encryptionKMSID of the StorageClass, ConfigMap rook-ceph-csi-kms-config); CSI tries again by itself"))
-        .command(format!("kubectl -n {} get configmap rook-ceph-csi-kms-config -o yaml", cluster.operator_ns));
+        .later("if the entry is wrong", &format!("kubectl -n {} edit configmap rook-ceph-csi-kms-config", cluster.operator_ns));
     Some(
         Finding::critical(ObjectRef::new(kind, &about.namespace, &about.name), summary, remedy)
             .at(claims.into_iter().map(Place::Volume))

@@ -6,12 +6,12 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 
-use super::OsdPods;
+use super::{OsdPods, restart_osds};
 use crate::check::{Evidence, Finding, Remedy};
+use crate::checks::ceph::{edit_cluster, patch_cluster};
 use crate::facts::{Facts, Gap, Settled};
 use crate::lang::listed;
 use crate::objects::ceph::OsdDump;
-use crate::objects::rook::CephCluster;
 use crate::say;
 
 /// An OSD with the address that it is known by, and that of its node.
@@ -63,8 +63,7 @@ pub(super) fn explain(
     pods: &BTreeMap<i64, OsdPods<'_>>,
     finding: &Finding,
 ) -> Result<Option<Finding>, Gap> {
-    let cluster: &CephCluster = facts.ceph_cluster()?;
-    if !cluster.spec.network.is_host() {
+    if !facts.ceph_cluster()?.spec.network.is_host() {
         return Ok(None);
     }
     let Ok(dump) = facts.osd_dump().settled()? else { return Ok(None) };
@@ -79,27 +78,25 @@ pub(super) fn explain(
         finding.summary,
         strange
     );
-    let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
+    let cluster = facts.cluster()?;
     let remedy = match range(nodes.values().copied(), &misled) {
         Some(range) => Remedy::proved(say!(
             "tell Ceph the network of the nodes ({}, if that is its range) in network.addressRanges.public of the CephCluster, then restart these OSDs: they take their address from it",
             range
         ))
-        .command(format!(
-            r#"kubectl -n {ns} patch cephcluster {name} --type merge -p '{{"spec":{{"network":{{"addressRanges":{{"public":["{range}"]}}}}}}}}'"#
-        )),
+        .command(patch_cluster(cluster, &format!(r#""network":{{"addressRanges":{{"public":["{range}"]}}}}"#))),
         None => Remedy::proved(say!(
             "tell Ceph the network of the nodes in network.addressRanges.public of the CephCluster, then restart these OSDs: they take their address from it"
         ))
-        .command(format!("kubectl -n {ns} edit cephcluster {name}")),
+        .command(edit_cluster(cluster)),
     };
-    let deployments: Vec<String> = misled.iter().map(|it| format!("rook-ceph-osd-{}", it.osd)).collect();
-    let remedy = remedy.command(format!("kubectl -n {ns} rollout restart deployment {}", deployments.join(" ")));
+    let remedy =
+        remedy.later("when the operator has taken it up", &restart_osds(cluster, misled.iter().map(|it| it.osd)));
     let seen = misled
         .iter()
         .map(|it| Evidence::ceph("osd dump", format!("osd.{} at {}, its node has {}", it.osd, it.known_as, it.node)));
-    let evidence: Vec<Evidence> = seen.collect();
-    Ok(Some(Finding { summary, remedy, ..finding.clone() }.evidence(evidence)))
+
+    Ok(Some(Finding { summary, remedy, ..finding.clone() }.evidence(seen)))
 }
 
 #[cfg(test)]

@@ -27,6 +27,11 @@ pub(super) fn find(usage: &OsdDf) -> Vec<&OsdUsage> {
     if right.is_empty() { Vec::new() } else { misled.collect() }
 }
 
+/// The command that gives an OSD the weight of its size.
+pub(super) fn reweight(cluster: &Cluster, osd: &OsdUsage) -> String {
+    ceph_command(cluster, &format!("osd crush reweight osd.{} {:.5}", osd.id, osd.kb / TIB))
+}
+
 pub(super) fn blamed(cluster: &Cluster, osds: &[&OsdUsage], finding: Finding) -> Finding {
     const SHOWN: usize = 12;
     let names = listed(osds.iter().take(SHOWN).map(|osd| format!("osd.{}", osd.id)));
@@ -38,9 +43,7 @@ pub(super) fn blamed(cluster: &Cluster, osds: &[&OsdUsage], finding: Finding) ->
     let remedy = Remedy::proved(say!(
         "give these OSDs the weight of their size: Ceph then moves data by itself, which takes hours and needs no new disk. Do it one by one if clients must not notice"
     ));
-    let remedy = osds.iter().take(SHOWN).fold(remedy, |remedy, osd| {
-        remedy.command(ceph_command(cluster, &format!("osd crush reweight osd.{} {:.5}", osd.id, osd.kb / TIB)))
-    });
+    let remedy = osds.iter().take(SHOWN).map(|osd| reweight(cluster, osd)).fold(remedy, Remedy::command);
     let told = osds
         .iter()
         .take(SHOWN)

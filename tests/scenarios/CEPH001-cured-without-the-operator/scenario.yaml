@@ -11,4 +11,4 @@ patch:
 expect:
   finds:
   - {code: CEPH001, says: ['exec deploy/rook-ceph-tools -- ceph mon enable-msgr2']}
-  - {code: CEPH001, says: [SOMETHING_NEW, 'exec deploy/rook-ceph-tools -- ceph health detail']}
+  - {code: CEPH001, says: [SOMETHING_NEW]}

@@ -13,4 +13,4 @@ patch:
       /status/containerStatuses/0/started: false
 expect:
   finds:
-    - {code: CEPH012, severity: critical, says: ["bring the gateways back: their events and log name what is missing"]}
+    - {code: CEPH012, severity: critical, says: ["repair what keeps the pods from being Ready"]}

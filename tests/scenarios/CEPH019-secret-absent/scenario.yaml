@@ -23,6 +23,6 @@ expect:
     - code: CEPH019
       id: CEPH019/CephObjectStore/rook-ceph/objects
       severity: critical
-      says: ["its TLS Secret does not exist", 'secret "objects-tls" not found', kubectl -n rook-ceph describe secret objects-tls]
+      says: ["its TLS Secret does not exist", 'secret "objects-tls" not found']
   roots: [CEPH019]
   below: {CEPH012: CEPH019}

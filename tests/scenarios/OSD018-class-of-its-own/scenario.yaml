@@ -6,5 +6,5 @@ happens:
 - answer: {to: osd df, set: {/nodes/1/device_class: hdd, /nodes/1/pgs: 0, /nodes/1/utilization: 0.1}}
 expect:
   finds:
-  - {code: OSD018, severity: warning, says: [osd.3 holds no data, its device class is hdd, set-device-class ssd osd.3]}
+  - {code: OSD018, severity: warning, says: [osd.3 holds no data, its device class is hdd, "# if the disk of osd.3 is as fast: ", set-device-class ssd osd.3]}
   roots: [OSD018]
