@@ -1,0 +1,12 @@
+about: An OSD of an external cluster is up and does not answer. It has no pod here that could be deleted.
+base: healthy-external
+happens:
+- health:
+    warn:
+      PG_AVAILABILITY:
+      - "Reduced data availability: 2 pgs inactive, 2 pgs peering"
+      - "pg 2.1f is stuck peering for 54m, current state peering, last acting [4,0,2]"
+      - "pg 2.9 is stuck peering for 54m, current state peering, last acting [4,5,3]"
+expect:
+  finds:
+  - {code: CEPH003, says: [All of these wait for osd.4, ceph osd down 4]}
