@@ -22,7 +22,7 @@ use futures::future::{join, join_all};
 use jiff::Timestamp;
 
 use crate::causes;
-use crate::check::{Check, Finding, Place};
+use crate::check::{Check, Finding, FixKind, Place};
 use crate::facts::{Cluster, Fact, Facts, Gap, Source, Store, Unknown, Why};
 use crate::knowledge;
 use crate::objects::rook::CephCluster;
@@ -193,7 +193,13 @@ fn conclude(facts: &Facts<'_>, cluster: Option<&Cluster>, checks: &[&'static Che
     causes::link(facts, &mut findings, &outcomes);
     known_faults::link(&mut findings);
     explained::settle(facts, &mut findings, &read);
-    findings.iter_mut().for_each(|placed| ceph_shell::adapt(facts, &mut placed.finding.remedy));
+    for Placed { finding: Finding { remedy, .. }, .. } in &mut findings {
+        ceph_shell::adapt(facts, remedy);
+        // Without a command nobody is guided.
+        if remedy.fix == FixKind::Guided && remedy.commands.is_empty() {
+            remedy.fix = FixKind::Advice;
+        }
+    }
     if let Some(cluster) = cluster.filter(|cluster| cluster.without_rook) {
         for Placed { finding, .. } in &mut findings {
             finding.remedy = without_rook::adapted(finding.remedy.clone(), cluster);

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use super::opr::operator;
-use crate::check::{Evidence, FixKind, ObjectRef, Remedy};
+use crate::check::{Evidence, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Settled, kinds};
 use crate::knowledge::{
     self, Condition, Failure, Fault, Product, Sentence, Subject, Versions, Words, commands, filled, version,
@@ -77,7 +77,6 @@ pub(crate) fn whole<'s>(facts: &Facts<'s>, subject: &Subject, words: &Words) -> 
 /// What fulfils the conditions of a fault; None if one does not hold.
 pub(crate) fn shown(
     facts: &Facts<'_>,
-    _: &ObjectRef,
     fault: &Fault,
     words: &Words,
 ) -> Result<Option<Vec<Evidence>>, Gap> {
@@ -90,9 +89,12 @@ pub(crate) fn shown(
     Ok(Some(evidence))
 }
 
+/// What is quoted of a field without a value.
+pub(crate) const NOT_SET: &str = "not set";
+
 /// The value of a field as evidence.
 pub(crate) fn quoted_field(from: String, condition: &Condition, value: &str) -> Evidence {
-    let (field, value) = (condition.field(), if value.is_empty() { "not set" } else { value });
+    let (field, value) = (condition.field(), if value.is_empty() { NOT_SET } else { value });
     match condition.subject {
         Subject::Ceph | Subject::Setting => {
             Evidence { from, field: String::new(), at: None, excerpt: format!("{field}: {value}") }
@@ -124,9 +126,7 @@ fn named<'s>(facts: &Facts<'s>, kind: &str, name: &str) -> Result<Option<&'s Val
 
 /// A remedy in the words of what is known.
 pub(crate) fn cure_by(cure: &'static Sentence, run: &[Sentence], words: &Words) -> Remedy {
-    let commands = commands(run, words);
-    let fix = if commands.is_empty() { FixKind::Advice } else { FixKind::Guided };
-    Remedy { commands, fix, ..Remedy::guided(cure.text(words)) }
+    Remedy { commands: commands(run, words), ..Remedy::guided(cure.text(words)) }
 }
 
 /// The remedy for a step that fails.

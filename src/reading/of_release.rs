@@ -18,7 +18,7 @@ pub(super) fn behind(
         let is_seen = fault.explains.iter().any(|code| code == check.code);
         !fault.is_broken && is_seen && fault.releases.hold(versions) == Some(true)
     });
-    let looked = facts.each(faults, |facts, fault| shown(facts, object, fault, &words))?;
+    let looked = facts.each(faults, |facts, fault| shown(facts, fault, &words))?;
     let found = looked.seen.into_iter().find_map(|(fault, evidence)| Some((fault, evidence?)));
     Ok(found.map(|(fault, mut evidence)| {
         let proof: Option<Evidence> = evidence.pop();

@@ -3,7 +3,7 @@
 use super::{Reading, Why, looks, only_looks, silence};
 use crate::check::{Evidence, Finding, Remedy, Severity};
 use crate::checks::ceph::{ceph_command, patch_cluster};
-use crate::checks::known::cure_by;
+use crate::checks::known::{NOT_SET, cure_by};
 use crate::checks::opr::{OPERATOR, upgrade};
 use crate::checks::refusal::refusal;
 use crate::facts::{Cluster, Facts};
@@ -23,6 +23,8 @@ impl Reading {
         let words = self.words(facts, finding);
         let mut looked = self.looked(facts, finding).unwrap_or_default();
         looked.retain(|evidence| *evidence != self.evidence);
+        // That a field is not set says less than what the check has seen.
+        finding.evidence.extend(looked.extract_if(.., |evidence| evidence.excerpt.ends_with(NOT_SET)));
         let first: Vec<Evidence> = self.beside.into_iter().chain([self.evidence]).chain(looked).collect();
         finding.evidence.retain(|evidence| !first.contains(evidence));
         finding.evidence.splice(..0, first);

@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::{Other, image_of, others};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, FixKind, ObjectRef, Place, Remedy};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::{Deployment, ManagedFields};
 use crate::objects::rook::CephCluster;
@@ -142,7 +142,6 @@ fn pruned(cluster: &CephCluster, fields: &[String]) -> Finding {
         "take {} out of the manifest; one image for all daemons belongs into spec.cephVersion.image",
         list
     ));
-    let remedy = Remedy { fix: FixKind::Advice, ..remedy };
     let line = Evidence::field(&object, format!("metadata.annotations[{LAST_APPLIED}]"), &list);
     Finding::warning(object, summary, remedy).detail("dropped").evidence([line, image_of(cluster)])
 }

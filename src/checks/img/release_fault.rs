@@ -34,7 +34,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let faults = faults.filter(|fault| fault.is_broken || fault.conditions.iter().all(is_read_anyway));
     let object = ObjectRef::cluster(facts.cluster()?);
     let words = named_by(facts, &object);
-    let looked = facts.each(faults, |facts, fault| shown(facts, &object, fault, &words))?;
+    let looked = facts.each(faults, |facts, fault| shown(facts, fault, &words))?;
     let found =
         looked.seen.into_iter().filter_map(|(fault, evidence)| Some(finding(&object, fault, &words, evidence?)));
     Ok(Answered::judged(found.collect()).blind(looked.blind))

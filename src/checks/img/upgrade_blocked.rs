@@ -4,7 +4,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::{others, unstoppable};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, FixKind, ObjectRef, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::ceph::ceph_command;
 use crate::checks::opr::failures::still_failing;
 use crate::checks::opr::{OPERATOR, ago, older, operator_log, operator_object};
@@ -134,7 +134,7 @@ fn refused<'s>(facts: &Facts<'s>, cluster: &'s CephCluster, events: &'s [Event])
     };
     let summary = say!("upgrade to {} has been blocked for {}: {}", image, age, means);
     let remedy = if held_by.is_empty() {
-        Remedy { fix: FixKind::Advice, ..Remedy::proved(say!("{}; the operator tries again by itself", gate.cure())) }
+        Remedy::proved(say!("{}; the operator tries again by itself", gate.cure()))
     } else {
         let remedy = Remedy::proved(say!(
             "mute these codes for a week, as they mean no harm to data: the upgrade then goes on by itself within a quarter of an hour. Rotate keys only after every daemon runs {}, as older ones cannot read the new kind",
@@ -235,7 +235,7 @@ fn waiting(cluster: &Cluster, severity: Severity, osds: &BTreeSet<u32>, old: usi
     ));
     let remedy = match osds.first() {
         Some(id) => remedy.command(ceph_command(cluster, &format!("osd ok-to-stop {id}"))),
-        None => Remedy { fix: FixKind::Advice, ..remedy },
+        None => remedy,
     };
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).detail("ok-to-stop")
 }
