@@ -546,7 +546,7 @@ messages:
   weak: true
   means: no spare MDS is there to take over; the file system works
   cure: Start the second MDS pod; with required anti-affinity it needs another node. If you want no spare, set the wanted number to 0.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {object} standby_count_wanted 0']
+  run: ['# if no spare is wanted, with the name of the filesystem: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set <filesystem> standby_count_wanted 0']
   seen: '[WRN] MDS_INSUFFICIENT_STANDBY: insufficient standby MDS daemons available'
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
 - says: 'MDS_DAMAGE'
@@ -958,7 +958,7 @@ messages:
   in: [rook-ceph-osd]
   means: the device belongs to root again, as the host changed its owner after the pod had started
   cure: Delete the OSD pod; its first containers give the device to the ceph user again. If it comes back, look for a udev rule on the node that resets the owner.
-  run: ['kubectl -n {ns} delete pod {object}']
+  run: ['kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}']
   seen: 'bluestore(/var/lib/ceph/osd/ceph-3/block) _read_bdev_label failed to open /var/lib/ceph/osd/ceph-3/block: (13) Permission denied'
   source: https://github.com/rook/rook/issues/13748
 - says: 'failed to read label for {device} (5) Input/output error'
@@ -1076,14 +1076,14 @@ messages:
   in: [rook-ceph-osd]
   means: the OSD was marked down more than five times in ten minutes and gave up; Rook lets it sleep, mostly for a day
   cure: Repair its network or disk first. Then delete the OSD pod to start it at once. The sleep is spec.storage.flappingRestartIntervalHours of the CephCluster.
-  run: ['kubectl -n {ns} delete pod {object}']
+  run: ['kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}']
   seen: 'osd.5 412 _committed_osd_maps marked down 6 > osd_max_markdown_count 5 in last 600.000000 seconds, shutting down'
   source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - says: 'map says i am stopped by admin'
   in: [rook-ceph-osd]
   means: somebody stopped this OSD with "ceph osd stop", and the mark lasts until the OSD is let in again
   cure: Delete the pod of this OSD if it shall run again; the mark goes away as soon as the new one is up. If it ends with the same line, delete it once more, since it can meet the old mark at its start.
-  run: ['kubectl -n {ns} delete pod {object}']
+  run: ['kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}']
   seen: 'osd.3 512 map says i am stopped by admin. shutting down.'
   source: https://github.com/ceph/ceph/pull/44363
 - says: 'had suicide timed out after'
@@ -5900,7 +5900,7 @@ messages:
   in: [rook-ceph-osd]
   means: 'the link named block of this OSD leads to a device that is not there: the disk is gone or has got another name'
   cure: 'See with lsblk whether the disk is there. If it is, delete the pod, so that its init container looks for the disk again. If it is gone, repair its cable, slot or path, or replace the OSD once all PGs are active+clean without it.'
-  run: ['lsblk -o NAME,SIZE,SERIAL,FSTYPE  # on {node}', 'kubectl -n {ns} delete pod {object}']
+  run: ['lsblk -o NAME,SIZE,SERIAL,FSTYPE  # on {node}', 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}']
   seen: 'bdev(0x5555655d5000 /var/lib/ceph/osd/ceph-4/block) open stat got: (1) Operation not permitted'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/blk/kernel/KernelDevice.cc
 - says: 'No valid bdev label found'
@@ -6356,7 +6356,7 @@ messages:
   in: [rook-ceph-osd]
   means: 'the journal of the file system inside this OSD does not begin as it should: the kernel once returned wrong data for it, or it was overwritten'
   cure: 'Delete the pod once; if it was a wrong read, the OSD starts then. Set bluefs_buffered_io to false for OSDs that show this again and again. If it stays, the disk was overwritten: replace the OSD once all PGs are active+clean without it.'
-  run: ['kubectl -n {ns} delete pod {object}']
+  run: ['kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}']
   seen: 'bluefs _replay 0x0: stop: uuid 00000000-0000-0000-0000-000000000000 != super.uuid 1c0ad50c-50f7-4215-b27b-1a95e02be308, block dump:'
   source: https://github.com/cybozu-go/neco/issues/1687
 - says: 'verify_sharding unable to list column families'
