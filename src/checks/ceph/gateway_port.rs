@@ -52,7 +52,6 @@ pub(super) fn explain(facts: &Facts<'_>, store: &ObjectStore, pod: &Pod, finding
             asked,
             listens
         );
-
         let remedy = Remedy::proved(say!(
             "set spec.gateway.port of the CephObjectStore to the port on which the gateway listens: it then becomes Ready. Clients that name the port need the new one. A newer Rook patch release may repair the mismatch"
         ))

@@ -1,10 +1,10 @@
-use super::{ceph_command, of_codes, offered, or_advice, patch_cluster, raised};
+use super::{ceph_command, of_codes, or_advice, patch_cluster, raised};
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::checks::csi::{Version, rook_version};
 use crate::checks::img::running;
 use crate::checks::opr::minor;
-use crate::facts::{Cluster, Facts, Gap};
+use crate::facts::{Cluster, Facts, Gap, Settled};
 use crate::lang::{Listed, clauses};
 use crate::objects::ceph::{Health, HealthCheck};
 use crate::objects::rook::CephCluster;
@@ -76,7 +76,6 @@ fn ciphers(facts: &Facts<'_>, cluster: &Cluster, health: &Health) -> Result<Opti
         "AUTH_INSECURE_CLIENT_KEY_TYPE" => renew_clients(facts, cluster, &codes)?,
         _ => Remedy::proved(say!("now: restrict the allowed ciphers, as no key of the old type is left")),
     };
-
     let summary = say!("keys or tickets use the old cipher aes, without any outage: {}", told(&codes));
     Ok(Some(of_codes(cluster, Severity::Warning, &codes, summary, or_advice(remedy)).detail("aes")))
 }
@@ -116,7 +115,7 @@ fn rotate(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) 
 /// What a kernel cannot read must not be given to CSI: mounts would fail.
 fn renew_clients(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) -> Result<Remedy, Gap> {
     // The kernels only decide what the remedy says.
-    let nodes = offered(facts.nodes())?.unwrap_or_default();
+    let nodes = facts.nodes().settled()?.unwrap_or_default();
     let old = nodes.iter().find(|node| minor(&node.kernel).is_some_and(|kernel| kernel < KERNEL));
     let Some(node) = old else {
         return Ok(Remedy::proved(say!(
@@ -159,7 +158,6 @@ fn global_id(cluster: &Cluster, health: &Health) -> Option<Finding> {
         ))
     } else {
         Remedy::proved(say!("forbid the old way: no connected client needs it. A client that is offline now and has a Ceph library from before April 2021 could not reconnect: upgrade it, or set the option back to true until then. Kernel clients never needed the old way"))
-
             .command(ceph_command(cluster, "config set mon auth_allow_insecure_global_id_reclaim false"))
     };
     let summary = say!("clients may reclaim their id in an insecure way: {}", told(&codes));

@@ -42,12 +42,10 @@ pub(super) fn explain(facts: &Facts<'_>, status: &Status, finding: Finding) -> R
     let pods = facts.each(rows.iter().filter(|row| row.is_well()), |facts, row| facts.pod(&row.ns, &row.name))?;
     let found = pods.seen.iter().find_map(|(_, pod)| Some((*pod, missing_family(pod)?)));
     let Some((pod, family)) = found else { return Ok(finding) };
-
     let summary = say!(
         "no OSD reports to the mgr, so Ceph calls all data unknown: dualStack in the CephCluster makes the mgr announce an {} address, which its pod does not have",
         family
     );
-
     let remedy = Remedy::proved(say!(
         "Set spec.network.dualStack of the CephCluster to false: the operator starts the mgr again with the address that it has. The data is whole. If another operator writes the CephCluster (OpenShift Data Foundation), update that one, or it sets dualStack again"
     ))

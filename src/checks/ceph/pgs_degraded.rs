@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 use super::pool_unplaceable::room;
 use super::{ceph_command, offered, old_pg_states, pg_of, pg_states, places, pool_names, pools_of, toned, tuned};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::node::maintenance::in_maintenance;
 use crate::checks::opr::restart;
 use crate::checks::osd::{crush_name, names};
@@ -62,7 +62,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             "bring the OSDs back that are down, and take no more down until the placement groups are clean"
         ))
     };
-
     let severity = if is_planned(facts, status)? { Severity::Info } else { Severity::Warning };
     let finding = Finding::new(toned(code, severity), ObjectRef::cluster(cluster), summary, remedy)
         .at(places(&pools))
@@ -91,37 +90,26 @@ fn at_rest(facts: &Facts<'_>, code: &HealthCheck, pools: &[&Pool]) -> Result<Rem
     let is_roomy = short.is_none() && !pools.is_empty() && pools.iter().all(|pool| copies(pool).is_some());
     // `backfill_toofull` and `recovery_unfound` have health codes of their own.
     let mut idle = code.details().filter(|detail| !detail.contains("toofull") && !detail.contains("unfound"));
-    let (way, when, commands) = match idle.find_map(pg_of).filter(|_| is_roomy) {
-        _ if !out.is_empty() && !is_roomy => (
-            say!("all OSDs are up, but some are out ({}): take in those that are healthy", names(out.iter().copied())),
-            "if it is healthy",
-            out.iter().map(|osd| ceph_command(cluster, &format!("osd in {osd}"))).collect(),
-        ),
-        Some(pg) => (
-            say!(
-                "all OSDs are up, and the rules have room for every copy: unset a flag that holds recovery, or let the groups peer anew"
-            ),
-            "if no flag holds recovery",
-            vec![ceph_command(cluster, &format!("pg repeer {pg}"))],
-        ),
-        None => (
-            match short {
-                Some((pool, copies)) => say!(
-                    "add OSDs: the rule of pool {} finds room for {} of its {} copies",
-                    pool.pool_name,
-                    copies,
-                    pool.size
-                ),
-                None => {
-                    say!("all OSDs are up: make room on those that are full, and add OSDs where a copy has no place")
-                }
-            },
-            "when new disks are in",
-            Vec::from_iter((!cluster.external).then(|| restart(&cluster.operator_ns))),
-        ),
-    };
-    let remedy = Remedy::advice(say!("{}. Take no OSD down until the placement groups are clean", way));
-    Ok(commands.iter().fold(remedy, |remedy, command: &String| remedy.later(when, command)))
+    let advice = |way: Text| Remedy::advice(say!("{}. Take no OSD down until the placement groups are clean", way));
+    if let Some(pg) = idle.find_map(pg_of).filter(|_| is_roomy) {
+        let way = say!(
+            "all OSDs are up, and the rules have room for every copy: unset a flag that holds recovery, or let the groups peer anew"
+        );
+        return Ok(advice(way).later("if no flag holds recovery", &ceph_command(cluster, &format!("pg repeer {pg}"))));
+    }
+    if !out.is_empty() && !is_roomy {
+        let way =
+            say!("all OSDs are up, but some are out ({}): take in those that are healthy", names(out.iter().copied()));
+        let commands = out.iter().map(|osd| ceph_command(cluster, &format!("osd in {osd}")));
+        return Ok(commands.fold(advice(way), |remedy, take_in| remedy.later("if it is healthy", &take_in)));
+    }
+    let remedy = advice(match short {
+        Some((pool, copies)) => {
+            say!("add OSDs: the rule of pool {} finds room for {} of its {} copies", pool.pool_name, copies, pool.size)
+        }
+        None => say!("all OSDs are up: make room on those that are full, and add OSDs where a copy has no place"),
+    });
+    Ok(if cluster.external { remedy } else { remedy.later("when new disks are in", &restart(&cluster.operator_ns)) })
 }
 
 /// Whether it will last more than half a day, or does not go on at all.

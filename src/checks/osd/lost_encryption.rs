@@ -25,7 +25,6 @@ pub(super) fn explain(facts: &Facts<'_>, id: i64, pod: &Pod, finding: Finding) -
         containers.into_iter().flatten().any(|container| container["name"] == OPENS)
     });
     let Some(before) = opened.max_by_key(|set| set.metadata.creation_timestamp) else { return Ok(finding) };
-
     let summary = say!(
         "osd.{} does not start: its disk is encrypted, and nothing opens it, as the device set {} lacks encrypted: true now",
         id,

@@ -44,7 +44,6 @@ pub(super) fn finding(cluster: &Cluster, all: &[Starved<'_>]) -> Option<Finding>
         target,
         LEAST as u64
     );
-
     let remedy = Remedy::proved(say!(
         "raise `spec.resources.osd.limits.memory` of the CephCluster from {} to 4Gi (2Gi at the least); the disks and their data are untouched, and the OSDs start by themselves. Device sets with `resources` of their own have the limit there",
         first.limit

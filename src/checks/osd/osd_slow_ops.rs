@@ -96,7 +96,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         raised.iter().filter(|(code, _)| codes.contains(code)).flat_map(|(_, check)| osds_of(check)).collect()
     };
     let (waiting, slow) = (of(WAITING), of(DISKS));
-
     let suspect = if raised.iter().all(|(code, _)| METADATA.contains(code)) {
         Suspect::Metadata
     } else {

@@ -4,8 +4,8 @@ use super::heartbeats::{Silence, silences};
 use super::{OsdPods, by_osd, names, restart_osds, shared_ports};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
-use crate::checks::ceph::{acting, offered, or_advice};
-use crate::facts::{Cluster, Facts, Gap, both};
+use crate::checks::ceph::{acting, or_advice};
+use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::lang::listed;
 use crate::objects::ceph::HealthCheck;
 use crate::say;
@@ -73,7 +73,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         _ => None,
     };
     let remedy = remedy(facts.cluster()?, &unheard, &nodes, odd.as_ref());
-
     let finding = Finding::critical(ObjectRef::cluster(facts.cluster()?), summary, remedy)
         .at(unheard.iter().map(|id| Place::daemon("osd", id)))
         .at(nodes.iter().map(|node| Place::node(*node)))
@@ -104,7 +103,7 @@ struct Odd {
 }
 
 fn odd_kernel(facts: &Facts<'_>, node: &str, with_osds: &BTreeSet<&str>) -> Result<Option<Odd>, Gap> {
-    let rows = offered(facts.nodes())?.unwrap_or_default().iter().filter(|row| with_osds.contains(row.name.as_str()));
+    let rows = facts.nodes().settled()?.unwrap_or_default().iter().filter(|row| with_osds.contains(row.name.as_str()));
     let kernels = rows.map(|row| (row.name == node, shared_ports::release(row)));
     let (here, others): (BTreeSet<_>, BTreeSet<_>) = kernels.partition(|(is_here, _)| *is_here);
     let (Some((_, here)), [(_, elsewhere)]) = (here.first(), &Vec::from_iter(others)[..]) else { return Ok(None) };

@@ -40,7 +40,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable("the OSDs of an external cluster live elsewhere"));
     }
     let ((pods, jobs), deployments) = both(both(facts.osd_pods(), facts.prepare_jobs()), facts.daemon_deployments())?;
-
     let is_at_work = jobs.iter().any(|job| job.completions.starts_with("0/"));
     if !deployed(deployments).is_empty() || !pods.is_empty() || is_at_work {
         return Ok(Answered::passed());

@@ -321,7 +321,6 @@ fn owners(log: &Log) -> BTreeMap<String, Verdict> {
             whose.insert(uuid.unwrap_or_default().to_owned(), Verdict::Ours { osd: format!("osd.{id}") });
         }
         let foreign = ["belonging to a different ceph cluster \"", "running on a different ceph cluster \""];
-
         if let Some(fsid) =
             foreign.iter().find_map(|words| line.split(words).nth(1)).and_then(|rest| rest.split('"').next())
             && let Some(uuid) = line.split('"').nth(1)

@@ -63,7 +63,6 @@ fn of_another_family(
 fn bound_to_ipv4(cluster: &Cluster, silent: &[i64], finding: Finding) -> Finding {
     let summary =
         say!("{}; they bind to IPv4, which is Ceph's default, but their pods have only IPv6", finding.summary);
-
     let remedy = Remedy::proved(say!(
         "set network.ipFamily of the CephCluster to IPv6; Rook before 1.5 needs ms_bind_ipv4 = false and ms_bind_ipv6 = true in the ConfigMap rook-config-override instead. Then restart the OSDs"
     ))

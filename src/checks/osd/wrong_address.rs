@@ -95,7 +95,6 @@ pub(super) fn explain(
     let seen = misled
         .iter()
         .map(|it| Evidence::ceph("osd dump", format!("osd.{} at {}, its node has {}", it.osd, it.known_as, it.node)));
-
     Ok(Some(Finding { summary, remedy, ..finding.clone() }.evidence(seen)))
 }
 

@@ -13,7 +13,7 @@ expect:
     severity: warning
     says:
     - osd.3 crashed
-    - crash ls-new
+    - crash info
   - code: CEPH001
     id: CEPH001/CephCluster/rook-ceph/rook-ceph#SOMETHING_NEW
     severity: critical
