@@ -231,6 +231,14 @@ impl<T> Settled<T> for Result<T, Gap> {
     }
 }
 
+/// For what only explains a finding that stands without it: none where it cannot be read, or may not be asked.
+pub fn optional<T>(read: Result<T, Gap>) -> Result<Option<T>, Gap> {
+    match read {
+        Err(Gap::Unknown(_) | Gap::NotOffered(_)) => Ok(None),
+        read => read.map(Some),
+    }
+}
+
 /// What was read; what was not is a blind spot: `known(rows, &mut blind).unwrap_or_default()`.
 pub fn known<T>(fact: Result<T, Unknown>, blind: &mut Vec<Unknown>) -> Option<T> {
     fact.map_err(|unknown| blind.push(unknown)).ok()

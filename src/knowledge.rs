@@ -33,7 +33,6 @@ use written::Written;
 
 const FILES: &[(&str, &str)] = &[
     ("ceph", include_str!("knowledge/ceph.yaml")),
-    ("ceph-mon", include_str!("knowledge/ceph-mon.yaml")),
     ("csi", include_str!("knowledge/csi.yaml")),
     ("kube-ovn", include_str!("knowledge/kube-ovn.yaml")),
     ("kubernetes", include_str!("knowledge/kubernetes.yaml")),
@@ -344,6 +343,7 @@ mod tests {
         "object_ns",
         "object_kind",
         "workload",
+        "pod",
         "claim",
         "claim_ns",
         "pv",

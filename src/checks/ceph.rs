@@ -47,7 +47,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::{SignedDuration, Timestamp};
 
 use super::osd::osd_slow_ops;
-use crate::check::{Evidence, Finding, FixKind, ObjectRef, Place, Remedy, Severity, Text};
+use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why};
 use crate::objects::ceph::{Health, HealthCheck, Pool, Status};
 use crate::objects::rook::CephCluster;
@@ -147,19 +147,6 @@ pub(crate) fn acting(detail: &str) -> impl Iterator<Item = i64> {
 fn pg_states(status: &Status) -> Evidence {
     let states = status.pgmap.pgs_by_state.iter().map(|state| format!("{} {}", state.count, state.state_name));
     Evidence::ceph("status", states.collect::<Vec<_>>().join(", "))
-}
-
-/// For what only explains a finding: none where it cannot be read, or may not be asked.
-pub(crate) fn offered<T>(fact: Result<T, Gap>) -> Result<Option<T>, Gap> {
-    match fact.settled() {
-        Err(Gap::NotOffered(_)) => Ok(None),
-        read => Ok(read?.ok()),
-    }
-}
-
-/// A remedy for which the objects at hand give no command is advice.
-pub(crate) fn or_advice(remedy: Remedy) -> Remedy {
-    if remedy.commands.is_empty() { Remedy { fix: FixKind::Advice, ..remedy } } else { remedy }
 }
 
 /// The daemons that a text of a health code names: `osd.3`, `mon.a`.

@@ -61,7 +61,7 @@ use jiff::{SignedDuration, Timestamp};
 use serde::de::DeserializeOwned;
 
 use self::alone::{is_ours, served_family};
-use crate::check::{Finding, FixKind, ObjectRef, Place, Remedy, Severity, Text};
+use crate::check::{Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::opr::{operator, restart};
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, Kind, Settled, both, kinds};
@@ -303,11 +303,6 @@ fn retain(volume: &str) -> String {
     format!(r#"kubectl patch persistentvolume {volume} -p '{{"spec":{{"persistentVolumeReclaimPolicy":"Retain"}}}}'"#)
 }
 
-/// A remedy for which no command was found is only words.
-pub(crate) fn or_advice(remedy: Remedy) -> Remedy {
-    if remedy.commands.is_empty() { Remedy { fix: FixKind::Advice, ..remedy } } else { remedy }
-}
-
 /// One finding about all of these objects, if there are any.
 pub(crate) fn about(severity: Severity, objects: &[ObjectRef], summary: Text, remedy: Remedy) -> Option<Finding> {
     let (first, rest) = objects.split_first()?;
@@ -324,14 +319,6 @@ pub(crate) fn grouped<K: Ord, T>(items: impl IntoIterator<Item = (K, T)>) -> BTr
         groups.entry(key).or_default().push(item);
     }
     groups
-}
-
-/// What only explains a finding: none where it cannot be read, or is not offered.
-fn optional<T>(read: Result<T, Gap>) -> Result<Option<T>, Gap> {
-    match read {
-        Err(Gap::Unknown(_) | Gap::NotOffered(_)) => Ok(None),
-        read => read.map(Some),
-    }
 }
 
 /// The reasons for which a step fails, each with the variant that its name stands for.

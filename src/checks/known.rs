@@ -75,11 +75,7 @@ pub(crate) fn whole<'s>(facts: &Facts<'s>, subject: &Subject, words: &Words) -> 
 }
 
 /// What fulfils the conditions of a fault; None if one does not hold.
-pub(crate) fn shown(
-    facts: &Facts<'_>,
-    fault: &Fault,
-    words: &Words,
-) -> Result<Option<Vec<Evidence>>, Gap> {
+pub(crate) fn shown(facts: &Facts<'_>, fault: &Fault, words: &Words) -> Result<Option<Vec<Evidence>>, Gap> {
     let mut evidence = Vec::new();
     for condition in &fault.conditions {
         let Some((from, whole)) = whole(facts, &condition.subject, words)? else { return Ok(None) };

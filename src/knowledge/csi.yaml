@@ -8,7 +8,8 @@ messages:
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_PROVISIONER_IMAGE'
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE'
   run:
-  - 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":null,"ROOK_CSI_CEPH_IMAGE":null}}'''
+  - '# if the nodes reach the public registries: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":null}}'''
+  - '# likewise, unless ceph-fuse or rbd-nbd is in use (all node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}'''
   - '# if other images of CSI are set there too: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error generating accessibility requirements: no available topology found'
   source: https://github.com/ceph/ceph-csi/issues/4777
@@ -36,7 +37,7 @@ messages:
   means: 'this release of Rook does not support the version of the ceph-csi image that it is told to use: it is older than Rook wants, or newer than Rook knows'
   cure: 'Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook takes the version that fits, or upgrade Rook to a release that knows the image.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''']
+  run: ['# if the nodes reach quay.io, and neither ceph-fuse nor rbd-nbd is in use (all node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''']
   seen: 'ceph-csi: failed to reconcile failed to configure ceph csi: invalid csi version: ceph CSI image needs to be at least version "v3.9.0"'
   source: https://github.com/rook/rook/issues/15360
 - says: 'does not support block volume provisioning'
@@ -922,7 +923,9 @@ messages:
   means: the ceph-csi-operator needs more memory than its limit allows
   cure: Raise the memory limit of its container manager, also in the chart or manifest that installs it. Drivers that run go on meanwhile.
   look: ['Deployment/ceph-csi-controller-manager spec.template.spec.containers.*.resources.limits.memory']
-  run: ['kubectl -n {operator_ns} set resources deployment ceph-csi-controller-manager -c manager --limits=memory=512Mi']
+  run:
+  - '# if the limit is lower than that: kubectl -n {operator_ns} set resources deployment ceph-csi-controller-manager -c manager --limits=memory=512Mi'
+  - '# otherwise: kubectl -n {operator_ns} set resources deployment ceph-csi-controller-manager -c manager --limits=memory=<more>'
   seen: 'manager terminated: OOMKilled (exit code 137)'
   source: https://github.com/rook/rook/issues/16962
 - says: 'OOMKilled'
@@ -966,7 +969,7 @@ messages:
   lasts: true
   means: 'the CSI drivers run with the container csi-addons, but the CRDs of CSI-Addons are not installed'
   cure: 'Set CSI_ENABLE_CSIADDONS to "false" in ConfigMap rook-ceph-operator-config; it can be switched on again when these CRDs are installed. Volumes work meanwhile.'
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''']
+  run: ['# unless ceph-fuse or rbd-nbd is in use (the node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''']
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS = false']
   seen: 'failed to create/update csiaddonsnode object: unable to retrieve the complete list of server APIs: csiaddons.openshift.io/v1alpha1: no matches for csiaddons.openshift.io/v1alpha1, Resource='
   source: 'https://github.com/rook/rook/issues/17662'
@@ -1208,7 +1211,7 @@ messages:
   lasts: true
   means: 'CSI_ENABLE_CSIADDONS is off, so the CSI pods run without the container csi-addons'
   cure: 'Set CSI_ENABLE_CSIADDONS to "true" in ConfigMap rook-ceph-operator-config. The CSI pods then restart with that container.'
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''']
+  run: ['# unless ceph-fuse or rbd-nbd is in use (the node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''']
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS = true']
   seen: 'lease "rook-ceph-rbd-csi-ceph-com-csi-addons" for driver "rook-ceph.rbd.csi.ceph.com" does not have a leader'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/connection/connection_pool.go'
@@ -2123,7 +2126,7 @@ messages:
   lasts: true
   means: 'CSI_ENABLE_CSIADDONS is off, so the CSI pods run without the container csi-addons'
   cure: 'Set CSI_ENABLE_CSIADDONS to "true" in ConfigMap rook-ceph-operator-config. The CSI pods then restart with that container.'
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''']
+  run: ['# unless ceph-fuse or rbd-nbd is in use (the node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''']
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS = true']
   seen: '"error": "no connections for driver: rook-ceph.rbd.csi.ceph.com"'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/issues/380'
@@ -2774,7 +2777,7 @@ messages:
   lasts: true
   means: 'CSI_ENABLE_CSIADDONS is off, so the CSI pods run without the container csi-addons'
   cure: 'Set CSI_ENABLE_CSIADDONS to "true" in ConfigMap rook-ceph-operator-config. The CSI pods then restart with that container.'
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''']
+  run: ['# unless ceph-fuse or rbd-nbd is in use (the node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''']
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS = true']
   seen: 'no leader for the ControllerService of driver "rook-ceph.rbd.csi.ceph.com"'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/utils.go'
@@ -3744,7 +3747,7 @@ messages:
   means: 'the Ceph user of the node plugin may not lock objects in the metadata pool, which encrypted CephFS volumes need'
   cure: 'Give client.csi-cephfs-node the capability osd "allow rwx tag cephfs metadata=*, allow rw tag cephfs data=*". Rook 1.18 and later does so by itself in its own cluster, but not for an external one. "ceph auth caps" replaces all capabilities, so repeat the others that "ceph auth get" shows.'
   run:
-  - 'ceph auth get client.csi-cephfs-node  # on a host of Ceph, or in the toolbox'
+  - 'ceph auth get client.csi-cephfs-node | grep caps  # on a host of Ceph, or in the toolbox'
   - '# repeating the other rights that it shows: ceph auth caps client.csi-cephfs-node mon ''allow r'' mgr ''allow rw'' mds ''allow rw'' osd ''allow rwx tag cephfs metadata=*, allow rw tag cephfs data=*''  # on a host of Ceph, or in the toolbox'
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = Failed to lock volume ID 0001-0009-rook-ceph-0000000000000001-d71d2949: rados: ret=-1, Operation not permitted'
   source: https://github.com/ceph/ceph-csi/issues/4728
@@ -3795,8 +3798,8 @@ messages:
   cure: 'Run "rbd pool init" for the pool of the StorageClass, which harms nothing, then restart the provisioner pods, which drops the old request. If it hangs again, open the way from the provisioner to ports 6800 to 7568 of all OSDs.'
   look: ['StorageClass/{storageclass} parameters.pool']
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd pool init {pool}'
-  - 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)'''
+  - '# for a volume of RBD, not of CephFS: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd pool init {pool}'
+  - '# then: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)'''
   seen: 'rpc error: code = Aborted desc = an operation with the given Volume ID pvc-11111111-2222-3333-4444-555555555555 already exists'
   source: https://github.com/rook/rook/issues/8696
 - says: "xfs_repair' found errors on device {device} but could not correct them"
@@ -4825,9 +4828,9 @@ messages:
   means: 'the kubelet does not hand CephFS volumes to the group of the pod (fsGroup), since Rook 1.20 no longer sets fsGroupPolicy for their driver'
   cure: 'Set spec.fsGroupPolicy: File in the Driver of CephFS (chart ceph-csi-drivers: drivers.cephfs.fsGroupPolicy), then start the pod again. If the operator cannot change the CSIDriver object, delete that object, which it makes anew.'
   run:
-  - 'kubectl -n {operator_ns} patch drivers.csi.ceph.io rook-ceph.cephfs.csi.ceph.com --type merge -p ''{"spec":{"fsGroupPolicy":"File"}}'''
+  - '# if the path lies on CephFS (all its volumes then get the fsGroup of their pods when mounted): kubectl -n {operator_ns} patch drivers.csi.ceph.io rook-ceph.cephfs.csi.ceph.com --type merge -p ''{"spec":{"fsGroupPolicy":"File"}}'''
   - '# if the CSIDriver does not follow: kubectl delete csidriver rook-ceph.cephfs.csi.ceph.com'
-  - '# when it has followed: kubectl -n {object_ns} delete pod {object}'
+  - '# when it has followed: kubectl -n {object_ns} delete pod {pod}'
   seen: 'mkdir: can''t create directory ''/data/files'': Permission denied'
   source: https://github.com/rook/rook/issues/17763
 - says: 'failed to load rbd kernel module ('
@@ -4894,7 +4897,7 @@ messages:
 - says: 'Importer pod cannot be scheduled'
   weak: true
   means: 'the pod that fills the disk finds no node: mostly its volume cannot be reached from the free nodes, or the namespace has not enough CPU and memory left'
-  cure: 'Look at the events of the pod importer-* in this namespace: the scheduler tells there what is missing. Its requests are set in spec.config.podResourceRequirements of the CDI resource.'
+  cure: Make room for the pod importer-* on a node that can reach its volume. If CPU or memory is short, free some, or lower its requests in spec.config.podResourceRequirements of the CDI resource.
   look: ['Pods {object_ns} app=containerized-data-importer']
   seen: 'Importer pod cannot be scheduled'
   source: https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/controller/datavolume/conditions.go
@@ -5067,6 +5070,9 @@ messages:
   weak: true
   means: 'the driver container ended while it worked on this request: it crashed or hit its memory limit'
   cure: If the driver container in the same pod was OOMKilled, raise its memory limit; after a panic upgrade ceph-csi with Rook. The request is repeated by itself.
+  look:
+  - 'Pods {operator_ns} app={operator_ns}.rbd.csi.ceph.com-ctrlplugin'
+  - 'Pods {operator_ns} app={operator_ns}.cephfs.csi.ceph.com-ctrlplugin'
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Unavailable desc = error reading from server: EOF'
   source: https://github.com/ceph/ceph-csi/issues/3935
 - says: 'desc = missing or empty clusterID'
@@ -6046,7 +6052,9 @@ messages:
   lasts: true
   means: 'the disk of this node that holds /var/lib/kubelet is full, so no volume can be mounted there'
   cure: 'Free space on that disk: remove unused container images ("crictl rmi --prune") and old logs, or enlarge it. Volumes are then mounted by themselves; nothing in Ceph is affected.'
-  run: ['crictl rmi --prune  # on {node}', 'df -h /var/lib/kubelet  # on {node}']
+  run:
+  - '# if the node can pull its images again: crictl rmi --prune  # on {node}'
+  - 'df -h /var/lib/kubelet  # on {node}'
   seen: 'failed to stash JSON image metadata for image (replicapool/csi-vol-1) at path (/var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount/image-meta.json): open image-meta.json: no space left on device'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/rbd_util.go
 - says: 'failed to stash JSON image metadata for image ({image}) at path ({path}): {...}read-only file system'
@@ -6986,7 +6994,7 @@ messages:
   means: 'ceph-csi 3.8.0 treats volumes as encrypted although their StorageClass says encrypted: "false", and so asks for a passphrase that nobody set'
   cure: 'Upgrade ceph-csi to 3.8.1 or later: set ROOK_CSI_CEPH_IMAGE to quay.io/cephcsi/cephcsi:v3.8.1, or upgrade Rook. The volume is then mounted by itself, and its data is whole. Only if its StorageClass really says encrypted: "true", add encryptionPassphrase to the Secret of the class instead.'
   look: ['StorageClass/{storageclass} parameters.encrypted']
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:v3.8.1"}}''']
+  run: ['# if the StorageClass does not ask for encryption, and neither ceph-fuse nor rbd-nbd is in use (all node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:v3.8.1"}}''']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = invalid encryption kms configuration: missing encryption passphrase in secrets'
   source: https://github.com/ceph/ceph-csi/issues/3759
 - says: 'possible ms_mode mismatch'
@@ -6995,7 +7003,7 @@ messages:
   means: 'ceph-csi 3.6.1 ignores mapOptions of the StorageClass where its parameter mounter is not set, so volumes are mapped without the ms_mode that the monitors ask for'
   cure: 'Upgrade ceph-csi to 3.6.2 or later: set ROOK_CSI_CEPH_IMAGE to quay.io/cephcsi/cephcsi:v3.6.2, or upgrade Rook. Until then make the StorageClass again with mounter: rbd beside mapOptions. If the StorageClass has no ms_mode in mapOptions, it lacks one where the monitors speak only msgr2.'
   look: ['StorageClass/{storageclass} parameters.mapOptions']
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:v3.6.2"}}''']
+  run: ['# if mapOptions has ms_mode, and neither ceph-fuse nor rbd-nbd is in use (all node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:v3.6.2"}}''']
   seen: 'rbd error output: rbd: failed to get mon address (possible ms_mode mismatch) rbd: map failed: (2) No such file or directory'
   source: https://github.com/ceph/ceph-csi/issues/3076
 - says: 'none of the topology constrained pools matched {...}DomainLabel:{prefix}/{label} DomainValue:'
@@ -7026,7 +7034,7 @@ messages:
   means: 'the csi-addons sidecar is newer than this Rook release expects, and its ServiceAccount may only create CSIAddonsNode objects, not {verb} them'
   cure: 'Upgrade Rook to 1.16 or later, whose roles allow it. Until then take the sidecar out of ROOK_CSIADDONS_IMAGE in the ConfigMap rook-ceph-operator-config (csi.csiAddons.tag in the chart rook-ceph), so that Rook uses the one that belongs to it. Volumes work all the time.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSIADDONS_IMAGE']
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSIADDONS_IMAGE":null}}''']
+  run: ['# until the upgrade, if the nodes reach quay.io and rbd-nbd is not in use (the node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSIADDONS_IMAGE":null}}''']
   seen: 'csiaddonsnodes.csiaddons.openshift.io "worker-1-rook-ceph-daemonset-csi-rbdplugin" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-plugin-sa" cannot get resource "csiaddonsnodes" in API group "csiaddons.openshift.io" in the namespace "rook-ceph"'
   source: https://github.com/rook/rook/commit/501e0ea0a
 - says: 'awaiting initial resync due to split brain'
@@ -7401,7 +7409,7 @@ objects:
   made_by: the chart of ceph-csi, or you with kms-config.yaml of its manifests
   needed_by: every pod of drivers that were installed without Rook, encryption or not
   cure: 'Create it beside ceph-csi-config, empty if no volume is encrypted. The pods then start by themselves.'
-  run: ['kubectl -n {object_ns} create configmap ceph-csi-encryption-kms-config --from-literal=''config.json={ }''']
+  run: ['# if no volume is encrypted: kubectl -n {object_ns} create configmap ceph-csi-encryption-kms-config --from-literal=''config.json={ }''']
   source: https://github.com/ceph/ceph-csi/issues/834
 - object: ConfigMap ceph-config
   made_by: the chart of ceph-csi, or you with ceph-conf.yaml of its manifests

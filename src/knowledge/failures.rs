@@ -14,20 +14,38 @@ use crate::state::State;
 pub enum Step {
     /// The controller of CSI-Addons connects to a sidecar: the status of its CSIAddonsNode.
     AddonsConnection,
+    /// A prepare job chooses devices: its log.
+    DeviceChoice,
     /// The disk of an OSD is looked for: the log of the container `activate`.
     DiskSearch,
+    /// An application uses the files of its volume: its log.
+    FileAccess,
     /// A gateway serves its certificate: its events and log, and the operator.
     GatewayCertificate,
+    /// A gateway starts: its log.
+    GatewayStart,
     /// A daemon takes what its host has only so much of: its last words.
     HostLimit,
     /// The kubelet pulls an image: the events of the pod.
     ImagePull,
+    /// A monitor is given a node: the scheduler.
+    MonPlacement,
+    /// A monitor starts: the log of the container that ended.
+    MonStart,
+    /// Multus starts: its log.
+    MultusStart,
     /// A node keeps room for its pods: the types of its conditions.
     NodeRoom,
     /// The operator starts: its last words.
     OperatorStart,
+    /// An OSD binds its ports: the release of the kernel.
+    OsdPorts,
+    /// A disk is made into an OSD: the log of the prepare job.
+    OsdPrepare,
     /// An OSD starts: the log of the container that ended.
     OsdStart,
+    /// The databases of OVN run: the log of ovn-central.
+    OvnDatabase,
     /// A pod is given a node: the scheduler.
     Placement,
     /// A workload creates a pod: the API server.
@@ -38,32 +56,6 @@ pub enum Step {
     Sandbox,
     /// The operator upgrades Ceph: its error.
     Upgrade,
-    /// A pod is given an address: the IPAM plugin.
-    AddressAssignment,
-    /// A prepare job chooses devices: its log.
-    DeviceChoice,
-    /// An application uses the files of its volume: its log.
-    FileAccess,
-    /// A gateway starts: its log.
-    GatewayStart,
-    /// The key of an encrypted disk or volume is fetched: who asks the key service.
-    KeyFetch,
-    /// A peer is mirrored to: the status of the pool.
-    Mirroring,
-    /// A monitor starts: the log of the container that ended.
-    MonStart,
-    /// A monitor is given a node: the scheduler.
-    MonPlacement,
-    /// A volume is mounted: the events of the pod.
-    Mount,
-    /// Multus starts: its log.
-    MultusStart,
-    /// A disk is made into an OSD: the log of the prepare job.
-    OsdPrepare,
-    /// The databases of OVN run: the log of ovn-central.
-    OvnDatabase,
-    /// A container of a CSI driver starts: its last words.
-    SidecarStart,
     /// A CSI driver is called for a volume: the events of claims and pods.
     VolumeCall,
 }

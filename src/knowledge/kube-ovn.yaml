@@ -80,7 +80,7 @@ messages:
   look: ['Subnet/{subnet} spec.excludeIps']
   run:
   - 'kubectl edit subnets.kubeovn.io {subnet}'
-  - '# once {ip} is excluded: kubectl -n {object_ns} delete pod {object}'
+  - '# once {ip} is excluded: kubectl -n {object_ns} delete pod {pod}'
   seen: 'configure nic failed IP address 10.24.118.16 has already been used by host with MAC 00:00:00:83:f9:81 '
   source: https://github.com/kubeovn/kube-ovn/issues/3170
 - says: 'ovs interface {iface} is not ready after'
@@ -395,7 +395,7 @@ messages:
   cure: Name an interface that exists on this node in customInterfaces of the ProviderNetwork; {nic} must be no member of a bond or bridge. Or list the node under excludeNodes. Never take an interface that carries the Ceph network without a second way into the node.
   run:
   - '# if {nic} is a port of a bridge or bond by mistake, and carries no traffic: ip link set {nic} nomaster  # on {node}'
-  - '# to name another interface or exclude the node: kubectl edit provider-networks.kubeovn.io <name>'
+  - '# to name another interface or exclude the node: kubectl edit provider-networks.kubeovn.io'
   - 'ip -br link  # on {node}'
   seen: 'failed to add nic eth1 to external bridge br-provider1: failed to get nic by name eth1: Link not found'
   source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/init.go
@@ -759,7 +759,7 @@ messages:
   look: ['Subnet/{subnet} spec.excludeIps']
   run:
   - '# if the other machine keeps it, to add {address} to excludeIps: kubectl edit subnets.kubeovn.io {subnet}'
-  - '# then: kubectl -n {object_ns} delete pod {object}'
+  - '# then: kubectl -n {object_ns} delete pod {pod}'
   seen: 'E0411 10:00:00.000000 1 ovs_linux.go:606] IPv6 DAD of address fd00:10::15 on interface eth0 failed, flags: 0xc8'
   source: https://github.com/kubeovn/kube-ovn/pull/6621
 - says: 'ovs system-id is not set or is empty'
@@ -1764,7 +1764,7 @@ messages:
   - '# if the Subnet is bound to the namespace: kubectl edit subnets.kubeovn.io {subnet}'
   - '# if the annotation of the namespace names it: kubectl edit namespace {object_ns}'
   - '# if that of the pod does: kubectl -n {object_ns} edit {workload}'
-  - '# then, if the pod is still there: kubectl -n {object_ns} delete pod {object}'
+  - '# then, if the pod is still there: kubectl -n {object_ns} delete pod {pod}'
   seen: 'stage=reconcileRouteSubnets error=NodeSwitch subnet join is unavailable for pod'
   source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/pod.go
 - says: 'conflict configuration: natOutgoing and externalEgressGateway'
@@ -1917,7 +1917,9 @@ messages:
   lasts: true
   means: 'the node lacks the label ovn.kubernetes.io/ovs_dp_type, by which the DaemonSet ovs-ovn chooses its nodes, so no Open vSwitch runs there'
   cure: 'Label the node with ovn.kubernetes.io/ovs_dp_type=kernel (userspace for DPDK): only the installer does so, and it knew the nodes of that day. kube-ovn-cni goes on by itself.'
-  run: ['kubectl label node {node} ovn.kubernetes.io/ovs_dp_type=kernel']
+  run:
+  - '# for a node without DPDK: kubectl label node {node} ovn.kubernetes.io/ovs_dp_type=kernel'
+  - '# for a node with DPDK: kubectl label node {node} ovn.kubernetes.io/ovs_dp_type=userspace'
   seen: 'waiting for ovs ready'
   source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/install.sh
 - says: 'gateway check of {gateway} canceled after'
@@ -1973,7 +1975,7 @@ messages:
   cure: 'Complete the secret kube-ovn-tls (cacert, cert, key), then restart the pod.'
   run:
   - '# with the files that generate-ssl.sh made for this cluster: kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem --dry-run=client -o yaml | kubectl apply -f -'
-  - '# then: kubectl -n {object_ns} delete pod {object}'
+  - '# then: kubectl -n {object_ns} delete pod {pod}'
   seen: 'kube-ovn TLS file /var/run/tls/cert is missing or empty'
   source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/kube-ovn-tls-reload.sh
 - says: 'TLS_MIN_VERSION ({low}) must be less than or equal to TLS_MAX_VERSION ({high})'
@@ -2057,7 +2059,7 @@ messages:
   lasts: true
   means: 'the IP object {record} was never created: kube-ovn-controller gave the pod the address {ip}, failed to record it, and does not try again for a pod that is marked as allocated'
   cure: 'Delete the waiting pod: its owner makes a new one, which gets an address and a record. Kube-OVN 1.11.2 and later create the missing object themselves.'
-  run: ['kubectl -n {object_ns} delete pod {object}']
+  run: ['kubectl -n {object_ns} delete pod {pod}']
   seen: 'request ip return 500 failed to get ip crd for 10.16.1.92, ips.kubeovn.io "web-7d9c.apps" not found'
   source: https://github.com/kubeovn/kube-ovn/pull/2472
 - says: 'read chassis file failed, open /etc/openvswitch/system-id.conf'
@@ -2875,7 +2877,7 @@ messages:
 - says: 'subnet {subnet} does not exist in IPAM'
   in: [kube-ovn-controller]
   means: 'an IPPool belongs to Subnet {subnet}, which does not exist or is not valid yet'
-  cure: 'Look at the status of Subnet {subnet} and cure what it names; if there is none, create it or correct spec.subnet of the IPPool.'
+  cure: 'If Subnet {subnet} does not exist, create it or correct spec.subnet of the IPPool. If it is not valid, correct the field that its status names, such as a cidrBlock that overlaps another Subnet or a gateway outside the cidrBlock.'
   look: ['Subnet/{subnet} status.conditions.*.message']
   run: ['# if the pool names the wrong Subnet: kubectl patch ippools.kubeovn.io <name> --type merge -p ''{"spec":{"subnet":"<subnet>"}}''']
   seen: 'failed to add/update ippool web with IPs [10.16.0.10..10.16.0.20] in subnet web: subnet web does not exist in IPAM'
@@ -2917,7 +2919,8 @@ messages:
 - says: 'CreateACLFailed'
   weak: true
   means: 'kube-ovn-controller could not put this NetworkPolicy into OVN, so it is not in force as it is written; the reason stands behind this word'
-  cure: 'Cure the reason that the event names; the controller tries again by itself. If the reason is gone and the event stays, restart Deployment kube-ovn-controller.'
+  cure: If the event says that the OVN database does not answer, get the pods of ovn-central to run; if it names a rule or an address, correct that in the NetworkPolicy. The controller tries again by itself. If the reason is gone and the event stays, restart Deployment kube-ovn-controller.
+  look: ['Pods kube-system app=ovn-central']
   run: ['# if the reason is gone and the event stays: kubectl -n kube-system rollout restart deployment kube-ovn-controller']
   seen: 'Warning CreateACLFailed failed to add ingress acls to default/web'
   source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/network_policy.go
@@ -3105,8 +3108,8 @@ messages:
   cure: 'Take the old address from each such node with the first command, restart Deployment kube-ovn-controller, and then the kube-ovn-cni pods one node after the other. Pods reach nothing outside while their node has no new address.'
   look: ['Subnet/join spec.cidrBlock']
   run:
-  - 'kubectl annotate node {node_name} ovn.kubernetes.io/allocated=false --overwrite'
-  - 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'
+  - '# if the range was changed on purpose, when the pods of the node may be cut off for a while: kubectl annotate node {node_name} ovn.kubernetes.io/allocated=false --overwrite'
+  - '# then: kubectl -n kube-system rollout restart deployment kube-ovn-controller'
   - '# once the controller is Ready, one node after the other: kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node_name}'
   seen: 'failed to alloc static ip addrs for node node-3: AddressOutOfRange'
   source: https://github.com/kubeovn/docs/blob/master/docs/ops/change-join-subnet.en.md
@@ -3188,7 +3191,7 @@ messages:
   look: ['Service/ovn-nb spec.clusterIP', 'Service/ovn-sb spec.clusterIP']
   run:
   - '# if one is missing, with Helm: helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values'
-  - '# once both have an address: kubectl -n {object_ns} delete pod {object}'
+  - '# once both have an address: kubectl -n {object_ns} delete pod {pod}'
   seen: '/kube-ovn/start-ovs.sh: line 128: OVN_SB_SERVICE_HOST: unbound variable'
   source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/dist/images/start-ovs.sh
 - says: 'sh: line {line}: {variable}: unbound variable'
@@ -3436,7 +3439,7 @@ messages:
   look: ['Subnet/{subnet} spec.excludeIps']
   run:
   - '# if the other machine keeps the address, to add it to excludeIps: kubectl edit subnets.kubeovn.io {subnet}'
-  - '# then: kubectl -n {object_ns} delete pod {object}'
+  - '# then: kubectl -n {object_ns} delete pod {pod}'
   seen: 'IPv6 address fd00::15 on interface eth0 has failed duplicate address detection (DAD)'
   source: https://github.com/kubeovn/kube-ovn/blob/release-1.13/pkg/daemon/ovs_linux.go
 - says: 'IPv6 addresses in preferred state on interface {iface} after'

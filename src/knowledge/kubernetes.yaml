@@ -169,7 +169,8 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/binder.go
 - says: 'pod has unbound immediate PersistentVolumeClaims'
   means: the volume that the pod needs has not been made yet
-  cure: 'Look at the events of its claim: they name the reason. The pod starts by itself when the claim is bound.'
+  cure: 'Create the StorageClass of its claim if that is missing, or get the provisioner of that class to run. If the claim names no class and there is no default one, set a default. The claim''s events name any other reason. The pod starts by itself when the claim is bound.'
+  look: ['StorageClass/{storageclass} provisioner']
   seen: '0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims.'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
 - says: 'bound to non-existent pv'
@@ -422,7 +423,7 @@ messages:
 - says: 'Back-off restarting failed container'
   weak: true
   means: the container ends again and again; its own log says why
-  cure: 'Read the log of the run before: the first line with a fault counts.'
+  cure: 'Mend the first fault in the log of the run before: correct the setting or file that it names, or bring up the service that the container cannot reach. After OOMKilled raise its memory limit. The kubelet starts it again by itself.'
   seen: 'Back-off restarting failed container osd in pod rook-ceph-osd-0-1_rook-ceph(1)'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kuberuntime/kuberuntime_manager.go
 - says: 'failed to create containerd task'
@@ -436,7 +437,7 @@ messages:
   means: 'the program may open no more files, or the node has used up its inotify instances (fs.inotify.max_user_instances, often 128)'
   cure: 'Raise them on the node for good: fs.inotify.max_user_instances=8192 and fs.inotify.max_user_watches=524288 in a file below /etc/sysctl.d, then "sysctl --system". Delete the failing pods.'
   run:
-  - 'printf ''fs.inotify.max_user_instances=8192\nfs.inotify.max_user_watches=524288\n'' > /etc/sysctl.d/90-inotify.conf && sysctl --system  # on {node}'
+  - 'printf ''fs.inotify.max_user_instances=8192\nfs.inotify.max_user_watches=524288\n'' > /etc/sysctl.d/90-inotify.conf && sysctl -p /etc/sysctl.d/90-inotify.conf  # on {node}'
   - '# then: kubectl -n {object_ns} delete pod <failing pod>'
   seen: 'failed to create fsnotify watcher: too many open files'
   source: https://github.com/k0sproject/k0s/issues/8113
@@ -444,7 +445,7 @@ messages:
   means: 'the node has used up its inotify instances (fs.inotify.max_user_instances, often 128)'
   cure: 'Raise them on the node for good: fs.inotify.max_user_instances=8192 and fs.inotify.max_user_watches=524288 in a file below /etc/sysctl.d, then "sysctl --system". Delete the failing pods.'
   run:
-  - 'printf ''fs.inotify.max_user_instances=8192\nfs.inotify.max_user_watches=524288\n'' > /etc/sysctl.d/90-inotify.conf && sysctl --system  # on {node}'
+  - 'printf ''fs.inotify.max_user_instances=8192\nfs.inotify.max_user_watches=524288\n'' > /etc/sysctl.d/90-inotify.conf && sysctl -p /etc/sysctl.d/90-inotify.conf  # on {node}'
   - '# then: kubectl -n {object_ns} delete pod <failing pod>'
   seen: 'failed to create fsnotify watcher: too many open files'
   source: 'https://github.com/k0sproject/k0s/issues/8113'
@@ -472,7 +473,7 @@ messages:
 - says: 'Startup probe failed'
   weak: true
   means: the daemon did not become ready in the time that its probe allows
-  cure: Read the log of the container first. If it is only slow, raise the probe in spec.healthCheck.startupProbe of the CephCluster.
+  cure: 'If the log of the container shows a fault, mend that first: a longer probe does not cure it. If the daemon is only slow, raise failureThreshold of its probe in spec.healthCheck.startupProbe of the CephCluster.'
   look: ['CephCluster spec.healthCheck.startupProbe']
   run: ['# if a daemon of Ceph is only slow, to raise its probe in spec.healthCheck.startupProbe: kubectl -n {ns} edit cephcluster {cluster}']
   seen: 'Startup probe failed: ceph daemon health check failed with the following output'
@@ -480,7 +481,7 @@ messages:
 - says: 'Liveness probe failed'
   weak: true
   means: the daemon did not answer its probe in time, so the kubelet restarts it
-  cure: Read the log of the container before the restart; look at the load of the node and its disks. If it is only slow, raise the probe in spec.healthCheck.livenessProbe of the CephCluster.
+  cure: If the log of the container shows a fault before the restart, mend that first. If the node or its disks are overloaded, take load off them or give the daemon more CPU. If it is only slow, raise timeoutSeconds or failureThreshold of its probe in spec.healthCheck.livenessProbe of the CephCluster.
   look: ['CephCluster spec.healthCheck.livenessProbe']
   run: ['# if a daemon of Ceph is only slow, to raise its probe in spec.healthCheck.livenessProbe: kubectl -n {ns} edit cephcluster {cluster}']
   seen: 'Liveness probe failed: ceph daemon health check failed with the following output'
@@ -496,7 +497,7 @@ messages:
 - says: 'The node had condition: ['
   means: the node refused the pod because of pressure on memory, disk or processes
   cure: Free what the condition names (DiskPressure, MemoryPressure, PIDPressure) on the node. Delete the failed pod; its owner makes a new one.
-  run: ['# to remove the failed pod: kubectl -n {object_ns} delete pod {object}']
+  run: ['# to remove the failed pod: kubectl -n {object_ns} delete pod {pod}']
   seen: 'Pod was rejected: The node had condition: [DiskPressure].'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/eviction/helpers.go
 - says: 'exceeded its local ephemeral storage limit'
@@ -527,13 +528,16 @@ messages:
 - says: 'Node didn''t have enough resource: {resource}'
   means: the pod was bound to the node although its requests no longer fit, often after a restart of the kubelet
   cure: Delete the failed pod; its owner makes a new one. If it fails again, lower the requests or free the node.
-  run: ['# to remove the failed pod: kubectl -n {object_ns} delete pod {object}']
+  run: ['# to remove the failed pod: kubectl -n {object_ns} delete pod {pod}']
   seen: 'Pod was rejected: Node didn''t have enough resource: cpu, requested: 2000, used: 3100, capacity: 4000'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/lifecycle/predicate.go
 - says: 'running with swap on is not supported'
   means: the kubelet does not start because the node has swap
   cure: 'Turn swap off (swapoff -a and its line in /etc/fstab), or set failSwapOn: false in the configuration of the kubelet.'
-  run: ['swapoff -a  # on {node}', '# to keep it off, take the line of the swap out: vi /etc/fstab  # on {node}']
+  run:
+  - '# if the memory of the node can hold what is swapped out: swapoff -a  # on {node}'
+  - '# to keep it off, take the line of the swap out: vi /etc/fstab  # on {node}'
+  - 'free -h  # on {node}'
   seen: 'running with swap on is not supported, please disable swap or set --fail-swap-on flag to false'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/cm/container_manager_linux.go
 - says: 'Failed to garbage collect required amount of images'
@@ -552,7 +556,7 @@ messages:
 - says: 'Predicate {name} failed'
   means: 'the pod was bound to the node by name, but the node refuses it ({name})'
   cure: 'Delete the failed pod; its owner makes a new one. If it comes back, free what the predicate names on the node: ports, resources or labels.'
-  run: ['# to remove the failed pod: kubectl -n {object_ns} delete pod {object}']
+  run: ['# to remove the failed pod: kubectl -n {object_ns} delete pod {pod}']
   seen: 'Pod was rejected: Predicate NodePorts failed: node(s) didn''t have free ports for the requested pod ports'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/lifecycle/predicate.go
 
@@ -617,7 +621,7 @@ messages:
   - 'PersistentVolume/{pv} spec.nodeAffinity.required.nodeSelectorTerms.*.matchExpressions'
   - 'Node metadata.labels.kubernetes\.io/hostname'
   run:
-  - 'kubectl -n {object_ns} delete pod {object}'
+  - 'kubectl -n {object_ns} delete pod {pod}'
   - '# if the node of the volume was renamed: kubectl label node <node> --overwrite kubernetes.io/hostname=<old name>'
   seen: 'MountVolume.NodeAffinity check failed for volume "local-pv-1" : no matching NodeSelectorTerms'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/util/operationexecutor/operation_generator.go
@@ -678,7 +682,7 @@ messages:
   cure: Label the namespace of Rook and of the CSI pods with pod-security.kubernetes.io/enforce=privileged. On Talos and other strict systems this is needed from the start. The pods follow by themselves.
   look: ['Namespace/{object_ns} metadata.labels.pod-security\.kubernetes\.io/enforce']
   run:
-  - 'kubectl label --overwrite namespace {ns} pod-security.kubernetes.io/enforce=privileged'
+  - '# if the pod is one of Rook or of a CSI driver: kubectl label --overwrite namespace {object_ns} pod-security.kubernetes.io/enforce=privileged'
   - '# if the CSI pods run in another namespace: kubectl label --overwrite namespace {operator_ns} pod-security.kubernetes.io/enforce=privileged'
   seen: 'Error creating: pods "rook-ceph-mon-a-canary-1" is forbidden: violates PodSecurity "baseline:latest": hostPath volumes (volumes "rook-ceph-log")'
   source: https://github.com/rook/rook/issues/11755
@@ -1063,14 +1067,14 @@ messages:
 - says: 'terminated in response to imminent node shutdown'
   means: 'the node was shut down, and this is what remains of a pod that ran there'
   cure: 'Delete the pod; its Deployment has made another. If the node was not meant to go down, look why it did.'
-  run: ['kubectl -n {object_ns} delete pod {object}']
+  run: ['kubectl -n {object_ns} delete pod {pod}']
   seen: 'Pod was terminated in response to imminent node shutdown.'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/nodeshutdown/nodeshutdown_manager.go
 - says: 'Pod was rejected as the node is shutting down'
   means: 'the node is going down, so it takes no new pods'
   cure: 'Wait until the node is back, then delete what remains of the pod. If the node runs and still says so, restart its kubelet.'
   run:
-  - '# when the node is back: kubectl -n {object_ns} delete pod {object}'
+  - '# when the node is back: kubectl -n {object_ns} delete pod {pod}'
   - '# if the node runs and still says so: systemctl restart kubelet  # on {node}'
   seen: 'Pod was rejected as the node is shutting down.'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/nodeshutdown/nodeshutdown_manager.go
@@ -1086,7 +1090,7 @@ messages:
   lasts: true
   means: 'the kubelet wants all resources of this pod on one NUMA node (topologyManagerPolicy), and none has as much left'
   cure: 'Ask for fewer CPUs or less memory for this pod, or set topologyManagerPolicy: best-effort in the configuration of the kubelet. Delete the failed pod afterwards.'
-  run: ['# to remove the failed pod: kubectl -n {object_ns} delete pod {object}']
+  run: ['# to remove the failed pod: kubectl -n {object_ns} delete pod {pod}']
   seen: 'Resources cannot be allocated with Topology locality'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/cm/topologymanager/topology_manager.go
 - says: 'container init was OOM-killed'
@@ -1101,7 +1105,7 @@ messages:
   lasts: true
   means: 'release 1.18 of crun on this node has an error with control groups of version 1, so containers do not start or do not reach their devices'
   cure: 'Install crun 1.19.1 or later on the node, or go back to 1.17; with CRI-O it is in /usr/libexec/crio. Then delete the pods that wait.'
-  run: ['# after crun was replaced: kubectl -n {object_ns} delete pod {object}']
+  run: ['# after crun was replaced: kubectl -n {object_ns} delete pod {pod}']
   seen: 'Error: container create failed: writing file `devices.allow`: Operation not permitted'
   source: https://github.com/containers/crun/issues/1599
 - says: 'error reserving ctr name'
@@ -1180,7 +1184,8 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/volume/persistentvolume/pv_controller.go
 - says: 'Job was active longer than specified deadline'
   means: 'the job was ended because it ran longer than its activeDeadlineSeconds'
-  cure: 'See in the events and logs of its pod what it waited for, mostly an image, a volume or a node; mend that, then start the job again. The operator makes its own jobs anew at its next run.'
+  cure: 'Give its pod what it waited for: correct an image that is not pulled, get its claim bound, or make room on a node. If the work only takes long, raise activeDeadlineSeconds. Then start the job again. The operator makes its own jobs anew at its next run.'
+  look: ['Pods {object_ns} job-name={object}']
   seen: 'DeadlineExceeded: Job was active longer than specified deadline'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/job/job_controller.go
 - says: 'forbidden sysctl: "{sysctl}"'
@@ -1211,7 +1216,7 @@ messages:
   look: ['Object spec.containers.*.image']
   run:
   - '# with the image of the container: crictl rmi <image>  # on {node}'
-  - '# then: kubectl -n {object_ns} delete pod {object}'
+  - '# then: kubectl -n {object_ns} delete pod {pod}'
   seen: 'failed to create containerd task: failed to create shim task: failed to mount rootfs component: readlink /var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots/412/fs: no such file or directory'
   source: https://github.com/containerd/containerd/blob/main/cmd/containerd-shim-runc-v2/runc/container.go
 - says: 'kubelet may be retrying requests that are timing out in CRI-O due to system load'
@@ -1460,7 +1465,7 @@ messages:
 - says: 'running PreBind plugin "VolumeBinding": binding volumes'
   weak: true
   means: 'the pod has a node, but the volume of its claim was not made within ten minutes'
-  cure: 'Look at the events of the claim and at the log of the CSI provisioner. If the claim has no events at all, no provisioner serves its StorageClass.'
+  cure: 'If the claim has no events at all, no provisioner serves its StorageClass: install that driver, or get its controller pods to run. Otherwise mend the error of the CSI provisioner in those events, such as a wrong parameter or Secret in the StorageClass, or storage that is full or does not answer.'
   look: ['StorageClass/{storageclass} provisioner']
   seen: 'running PreBind plugin "VolumeBinding": binding volumes: timed out waiting for the condition'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
@@ -2124,7 +2129,7 @@ messages:
   means: 'the API server refuses the service account token of this pod, as happens when the keys of the cluster were renewed, so the pod never becomes the leader'
   cure: 'Delete the pod: the new one gets a new token. If that fails as well, the API servers and kube-controller-manager have different keys: compare sa.pub and sa.key on all control-plane nodes. Tokens in Secrets of an older cluster must be made anew, too.'
   run:
-  - 'kubectl -n {object_ns} delete pod {object}'
+  - 'kubectl -n {object_ns} delete pod {pod}'
   - '# if the new pod fails, too: sha256sum /etc/kubernetes/pki/sa.pub /etc/kubernetes/pki/sa.key  # on each control-plane node'
   seen: 'E0928 14:49:38.654281 1 leaderelection.go:330] error retrieving resource lock rook-ceph/rook-ceph-rbd-csi-ceph-com: Unauthorized'
   source: https://github.com/kubernetes/kubernetes/issues/91070
@@ -2133,7 +2138,7 @@ messages:
   means: 'the API server refuses the service account token of this pod, as happens when the keys of the cluster were renewed'
   cure: 'Delete the pod: the new one gets a new token. If that fails as well, the API servers and kube-controller-manager have different keys: compare sa.pub and sa.key on all control-plane nodes.'
   run:
-  - 'kubectl -n {object_ns} delete pod {object}'
+  - 'kubectl -n {object_ns} delete pod {pod}'
   - '# if the new pod fails, too: sha256sum /etc/kubernetes/pki/sa.pub /etc/kubernetes/pki/sa.key  # on each control-plane node'
   seen: 'reflector.go:147] k8s.io/client-go/informers/factory.go:150: Failed to watch *v1.VolumeAttachment: failed to list *v1.VolumeAttachment: Unauthorized'
   source: https://github.com/kubernetes/kubernetes/issues/72026
@@ -2147,7 +2152,7 @@ messages:
 - says: 'node requested token bound to a pod scheduled on a different node'
   means: 'the kubelet asks for a token for a pod that the API server knows on another node, mostly since the node was renamed or two nodes have the same name'
   cure: 'Give each node its own hostname and let it join again under that name. If only one pod is hit, delete it.'
-  run: ['# if only this pod is hit: kubectl -n {object_ns} delete pod {object}']
+  run: ['# if only this pod is hit: kubectl -n {object_ns} delete pod {pod}']
   seen: 'failed to fetch token: serviceaccounts "default" is forbidden: node requested token bound to a pod scheduled on a different node'
   source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/noderestriction/admission.go
 - says: 'services have not yet been read at least once, cannot construct envvars'
@@ -2171,7 +2176,7 @@ messages:
   means: 'the node was restarted, and the kubelet started this pod before the device plugin for {resource} was there'
   cure: 'Bring the device plugin of the node to Ready. A Deployment or DaemonSet makes a new pod by itself; delete the failed ones, and a pod without a controller must be created again.'
   look: ['Node status.allocatable']
-  run: ['# when the device plugin of the node is Ready: kubectl -n {object_ns} delete pod {object}']
+  run: ['# when the device plugin of the node is Ready: kubectl -n {object_ns} delete pod {pod}']
   seen: 'Pod was rejected: Allocate failed due to no healthy devices present; cannot allocate unhealthy devices openshift.io/storagenics, which is unexpected'
   source: https://github.com/kubernetes/kubernetes/issues/125579
 - says: 'not enough cpus available to satisfy request'
@@ -2247,14 +2252,14 @@ messages:
   restart_cures: true
   means: 'the small "pause" process of this pod has ended, mostly since it was killed for want of memory or the container runtime was restarted, so its containers cannot start'
   cure: 'Delete the pod if the kubelet does not make a new sandbox within some minutes. If many pods of the node say so, look for a lack of memory there.'
-  run: ['# if no new sandbox comes within some minutes: kubectl -n {object_ns} delete pod {object}']
+  run: ['# if no new sandbox comes within some minutes: kubectl -n {object_ns} delete pod {pod}']
   seen: 'failed to create containerd task: failed to get sandbox container task: no running task found: task 0f2c7f not found: not found'
   source: https://github.com/containerd/containerd/blob/main/client/container.go
 - says: 'namespace path: lstat /proc/{pid}/ns/'
   restart_cures: true
   means: 'the small "pause" process of this pod has ended, so its containers cannot join it'
   cure: 'Delete the pod if the kubelet does not make a new sandbox within some minutes. If many pods of the node say so, look for a lack of memory there.'
-  run: ['# if no new sandbox comes within some minutes: kubectl -n {object_ns} delete pod {object}']
+  run: ['# if no new sandbox comes within some minutes: kubectl -n {object_ns} delete pod {pod}']
   seen: 'runc create failed: unable to start container process: namespace path: lstat /proc/0/ns/ipc: no such file or directory: unknown'
   source: https://github.com/opencontainers/runc/blob/main/libcontainer/container_linux.go
 - says: 'error reserving pod name {name}'
@@ -2272,7 +2277,8 @@ messages:
 - says: 'Failed to create pod sandbox: rpc error: code = DeadlineExceeded'
   weak: true
   means: 'the container runtime could not set up the pod within its time limit, mostly because the network plugin of the node hangs'
-  cure: 'Look at the pods of the network (and of Multus) on this node first, then at the load of its disk.'
+  cure: 'Get the pods of the network plugin (and of Multus) on this node to run: delete one that hangs, and raise the memory limit of one that was OOMKilled. If they are well, take load off the disk of the node. The kubelet tries again by itself.'
+  look: ['Pods kube-system app=multus']
   seen: 'Failed to create pod sandbox: rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: https://github.com/k3s-io/k3s/issues/497
 - says: 'proxyconnect tcp:'
@@ -2312,7 +2318,8 @@ messages:
 - says: 'Job has reached the specified backoff limit'
   weak: true
   means: 'the pods of this job failed as often as it allows, so it does not try again'
-  cure: 'Read the log of its last pod and cure that. Then delete the job; its operator or chart makes it anew.'
+  cure: 'Mend the fault that ended its last pod: correct the setting that it names, bring up the service that it cannot reach, or raise its memory limit after OOMKilled. Then delete the job; its operator or chart makes it anew.'
+  look: ['Pods {object_ns} job-name={object}']
   run: ['# when the cause is cured, if an operator or chart makes the job anew: kubectl -n {object_ns} delete job <job>']
   seen: 'BackoffLimitExceeded Job has reached the specified backoff limit'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/job/job_controller.go
@@ -2488,7 +2495,7 @@ messages:
   means: 'containerd cannot write the log of this container on the node: the folder of the pod below /var/log/pods was deleted, or its disk is full or read-only'
   cure: 'Free space on the disk with /var/log, or make it writable again. Then delete the pod, so that its folder is made anew, and keep clean-up jobs away from /var/log/pods.'
   run:
-  - '# when /var/log can be written again: kubectl -n {object_ns} delete pod {object}'
+  - '# when /var/log can be written again: kubectl -n {object_ns} delete pod {pod}'
   - 'df -h /var/log/pods; findmnt -T /var/log/pods  # on {node}'
   seen: 'failed to create container loggers: failed to start container stdout logger: failed to create and open log file: open /var/log/pods/rook-ceph_csi-1/driver/0.log: no such file or directory'
   source: https://github.com/containerd/containerd/blob/main/internal/cri/server/container_start.go
@@ -2526,7 +2533,7 @@ messages:
   means: 'all devices {resource} of the node were taken or not announced yet when the pod came, as happens after a restart of the node or of the device plugin'
   cure: 'Delete the failed pod; its controller makes a new one, which is scheduled anew. If that fails, too, see whether the device plugin runs on the node and how many {resource} the node has.'
   look: ['Node status.allocatable']
-  run: ['# when the device plugin of the node is Ready: kubectl -n {object_ns} delete pod {object}']
+  run: ['# when the device plugin of the node is Ready: kubectl -n {object_ns} delete pod {pod}']
   seen: 'Pod was rejected: Allocate failed due to requested number of devices unavailable for nvidia.com/gpu. Requested: 1, Available: 0, which is unexpected'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/cm/devicemanager/manager.go
 - says: 'cannot allocate all claims'
@@ -2651,7 +2658,7 @@ messages:
   source: https://github.com/util-linux/util-linux/blob/master/libmount/src/context_umount.c
 - says: 'lookup {host} on {server}: read udp {...}: read: connection refused'
   means: 'no pod of CoreDNS is ready, so names such as {host} do not resolve'
-  cure: 'See why the pods of CoreDNS do not run or are not ready: nodes without room, a wrong Corefile, or no network for pods. The programs go on once names resolve.'
+  cure: Get the pods of CoreDNS to run. If they are Pending, make room on a node; if they crash, correct the Corefile in the ConfigMap coredns; if they are stuck in ContainerCreating or not ready, repair the pod network. The programs go on once names resolve.
   look: ['Pods kube-system k8s-app=kube-dns']
   seen: 'dial tcp: lookup rook-ceph-rgw-store.rook-ceph.svc on 10.96.0.10:53: read udp 10.244.1.7:41234->10.96.0.10:53: read: connection refused'
   source: https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/
@@ -2737,7 +2744,7 @@ messages:
   means: 'the disk of the node was full when the kubelet made the volume {volume} of this pod, and since then it takes the missing folder for ready'
   cure: 'See that the disk of the node has space again, then delete the pod; its controller makes a new one, which starts.'
   run:
-  - '# when the disk has space again: kubectl -n {object_ns} delete pod {object}'
+  - '# when the disk has space again: kubectl -n {object_ns} delete pod {pod}'
   - 'df -h /var/lib/kubelet  # on {node}'
   seen: 'MountVolume.SetUp failed for volume "cluster-config" : stat /var/lib/kubelet/pods/c427bb19/volumes/kubernetes.io~configmap/cluster-config: no such file or directory'
   source: https://github.com/kubernetes/kubernetes/issues/72675
@@ -2889,7 +2896,7 @@ messages:
 - says: 'no healthy devices present; cannot allocate unhealthy devices {resource}'
   means: 'the pod came back after a restart of the node before the device plugin of {resource} had announced its devices, and the kubelet does not try such a pod again'
   cure: 'Delete the pod once the device plugin of the node runs. Pods of a Deployment or StatefulSet are made anew; a bare pod must be created again.'
-  run: ['# when the device plugin of the node runs: kubectl -n {object_ns} delete pod {object}']
+  run: ['# when the device plugin of the node runs: kubectl -n {object_ns} delete pod {pod}']
   seen: 'Pod was rejected: Allocate failed due to no healthy devices present; cannot allocate unhealthy devices openshift.io/sriov_net, which is unexpected'
   source: https://github.com/kubernetes/kubernetes/issues/125579
 - says: '/cpu.weight: no such file or directory'
@@ -3084,7 +3091,7 @@ messages:
   means: 'runc 1.1.3 loses the rules for devices of running containers whenever systemd reloads its configuration or the kubelet pins processors'
   cure: 'Upgrade runc to 1.1.4 or later (containerd.io 1.6.8 or later brings it). Until then a restart of the pod gives the rights back.'
   run:
-  - '# until runc is upgraded, if the pod does not recover: kubectl -n {object_ns} delete pod {object}'
+  - '# until runc is upgraded, if the pod does not recover: kubectl -n {object_ns} delete pod {pod}'
   - 'runc --version  # on {node}'
   seen: 'exec failed: unable to start container process: open /dev/pts/0: operation not permitted: unknown'
   source: https://github.com/containerd/containerd/issues/7219
@@ -3093,7 +3100,7 @@ messages:
   means: 'the container lost its rights on devices for a moment: old releases of runc take them away while the kubelet changes the processors of the container (cpuManagerPolicy static)'
   cure: 'Upgrade runc to 1.0.0 or later. Until then set cpuManagerPolicy: none in the configuration of the kubelet, or start the pod again.'
   run:
-  - '# until runc is upgraded, if the pod does not recover: kubectl -n {object_ns} delete pod {object}'
+  - '# until runc is upgraded, if the pod does not recover: kubectl -n {object_ns} delete pod {pod}'
   - 'runc --version  # on {node}'
   seen: '/usr/local/bin/start.sh: line 3: /dev/null: Permission denied'
   source: https://github.com/kubernetes/kubernetes/issues/95296
@@ -3125,7 +3132,7 @@ messages:
   look: ['Object spec.automountServiceAccountToken', 'Object spec.serviceAccountName']
   run:
   - '# with the ServiceAccount of the pod: kubectl -n {object_ns} patch serviceaccount <account> --type merge -p ''{"automountServiceAccountToken":true}'''
-  - '# then: kubectl -n {object_ns} delete pod {object}'
+  - '# then: kubectl -n {object_ns} delete pod {pod}'
   seen: 'failed to create k8s client: open /var/run/secrets/kubernetes.io/serviceaccount/token: no such file or directory'
   source: https://github.com/kubernetes/client-go/blob/master/rest/config.go
 - says: 'attempting to grant RBAC permissions not currently held'
@@ -3201,7 +3208,7 @@ messages:
   means: 'runc 1.3.1 to 1.3.4 and 1.4.0 sometimes take a container that is just being created for a dead one'
   cure: 'Upgrade runc on the node to 1.3.5, 1.4.1 or later. Until then delete the pod if it does not start by itself.'
   run:
-  - '# until runc is upgraded, if the pod does not recover: kubectl -n {object_ns} delete pod {object}'
+  - '# until runc is upgraded, if the pod does not recover: kubectl -n {object_ns} delete pod {pod}'
   - 'runc --version  # on {node}'
   seen: 'Error: failed to start containerd task "osd": cannot start a container that has stopped: unknown'
   source: https://github.com/opencontainers/runc/blob/main/CHANGELOG.md
@@ -3313,7 +3320,7 @@ messages:
   cure: 'Choose a limit above what the container uses, or delete the pod, so that it starts with the new one. For an OSD lower osd_memory_target first and wait until its memory has gone down.'
   run:
   - '# for an OSD, first: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd.{osd} osd_memory_target <bytes>'
-  - '# or, to start it with the new limit: kubectl -n {object_ns} delete pod {object}'
+  - '# or, to start it with the new limit: kubectl -n {object_ns} delete pod {pod}'
   seen: 'cannot decrease memory limit to 2147483648 bytes: current usage is 3221225472 bytes'
   source: https://github.com/cri-o/cri-o/blob/main/server/container_update_resources_linux.go
 - says: 'PVC {claim} was not created for pod {pod} (pod is not owner)'
@@ -3352,7 +3359,8 @@ messages:
 - says: 'error processing PVC {claim}: PVC is not bound'
   lasts: true
   means: 'claim {claim} has no volume yet, and the pod was put on its node without the scheduler, which would have waited'
-  cure: 'Find out why the claim is Pending: its own events tell. Do not set spec.nodeName in the pod; use a node selector instead, since claims with WaitForFirstConsumer get their volume only when the scheduler places a pod.'
+  cure: Do not set spec.nodeName in the pod; use a node selector instead, since claims with WaitForFirstConsumer get their volume only when the scheduler places a pod. If the claim still stays Pending, create its missing StorageClass or get the provisioner to run; its own events tell which.
+  look: ['StorageClass/{storageclass} volumeBindingMode']
   run: ['# if the template of a workload of your own sets nodeName: kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"nodeName":null,"nodeSelector":{"kubernetes.io/hostname":"{node}"}}}}}''']
   seen: 'failed to process volumes=[data]: error processing PVC default/data: PVC is not bound'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
@@ -3538,7 +3546,7 @@ messages:
   means: 'the container was gone when the kubelet came to look at it, mostly after a crash or restart of its node, so nobody knows how it ended'
   cure: 'The exit code 137 stands here only for "unknown". See when and why the node restarted. Ended pods with the status ContainerStatusUnknown can be deleted; their volumes are not touched.'
   run:
-  - '# if the pod has ended: kubectl -n {object_ns} delete pod {object}'
+  - '# if the pod has ended: kubectl -n {object_ns} delete pod {pod}'
   - 'journalctl -b -1 -n 50 --no-pager  # on {node}'
   seen: 'The container could not be located when the pod was deleted.  The container used to be Running'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet_pods.go
@@ -3556,7 +3564,7 @@ messages:
   means: 'the kubelet starts container {container} before it has volume {volume} at hand, as after its own restart or while the pod is deleted'
   cure: 'Nothing is to be done for a pod that ends anyway. Else delete the pod, so that its controller makes it anew; if it says the same again, restart the kubelet of the node.'
   run:
-  - '# unless the pod ends anyway: kubectl -n {object_ns} delete pod {object}'
+  - '# unless the pod ends anyway: kubectl -n {object_ns} delete pod {pod}'
   - '# if the new one says the same: systemctl restart kubelet  # on {node}'
   seen: 'Error: cannot find volume "data" to mount into container "app"'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet_pods.go
@@ -3619,7 +3627,7 @@ messages:
   means: 'the kubelet shall insist on its kernel settings (protectKernelDefaults), and {flag} of this node is {actual} instead of {wanted}'
   cure: 'Set {flag} on the node in a file below /etc/sysctl.d, load it with "sysctl --system" and restart the kubelet. RKE2 with a CIS profile brings such a file (rke2-cis-sysctl.conf) that must be copied there by hand.'
   run:
-  - 'echo ''{flag}={wanted}'' >> /etc/sysctl.d/90-kubelet.conf && sysctl --system  # on {node}'
+  - 'echo ''{flag}={wanted}'' >> /etc/sysctl.d/90-kubelet.conf && sysctl -p /etc/sysctl.d/90-kubelet.conf  # on {node}'
   - '# then (on RKE2 rke2-server or rke2-agent): systemctl restart kubelet  # on {node}'
   seen: '"Failed to start ContainerManager" err="[invalid kernel flag: vm/overcommit_memory, expected value: 1, actual value: 0]"'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/cm/container_manager_linux.go
@@ -3645,7 +3653,7 @@ messages:
   look: ['Object spec.containers.*.resources.requests.cpu']
   run:
   - '# for a daemon of Ceph, to change its CPUs in spec.resources: kubectl -n {ns} edit cephcluster {cluster}'
-  - '# then, to remove the failed pod: kubectl -n {object_ns} delete pod {object}'
+  - '# then, to remove the failed pod: kubectl -n {object_ns} delete pod {pod}'
   seen: 'SMTAlignmentError: SMT Alignment Error: requested 3 cpus not multiple cpus per core = 2'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/cm/cpumanager/policy_static.go
 - says: 'kubelet does not have ClusterDNS IP configured and cannot create Pod using'
@@ -3981,7 +3989,7 @@ messages:
   means: 'systemd on this node refused to set up the container (result: {result})'
   cure: 'Delete the pod, so that it is tried afresh. If all pods of the node have it, see the journal of systemd, run "systemctl daemon-reexec", and at last drain and reboot the node.'
   run:
-  - 'kubectl -n {object_ns} delete pod {object}'
+  - 'kubectl -n {object_ns} delete pod {pod}'
   - '# if all pods of the node have it: systemctl daemon-reexec  # on {node}'
   - 'journalctl -b _PID=1 -n 50  # on {node}'
   seen: 'runc create failed: unable to start container process: unable to apply cgroup configuration: error creating systemd unit `cri-containerd-1f2e.scope`: got `failed`'
@@ -4039,7 +4047,7 @@ messages:
   means: 'the file system of a volume fails when CRI-O gives its files their SELinux label'
   cure: 'See first whether Ceph is healthy and the node reaches the OSDs. Then delete the pod, so that the volume is mounted anew; if the error stays, check the file system with the volume unmounted.'
   run:
-  - '# when Ceph is healthy and the node reaches the OSDs: kubectl -n {object_ns} delete pod {object}'
+  - '# when Ceph is healthy and the node reaches the OSDs: kubectl -n {object_ns} delete pod {pod}'
   - 'dmesg -T | tail -50  # on {node}'
   seen: 'Error: relabel failed /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: lsetxattr /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount/data: input/output error'
   source: https://github.com/cri-o/cri-o/blob/main/server/label_linux.go
@@ -4500,7 +4508,7 @@ messages:
   lasts: true
   means: 'the node ran out of memory, and the kubelet stopped a Ceph daemon, since priorityClassNames of the CephCluster is empty and Ceph counts no more than any other pod'
   cure: 'Set spec.priorityClassNames of the CephCluster: system-node-critical for mon and osd, system-cluster-critical for mgr. Give the daemons memory requests in spec.resources, and find on the node what takes memory without a limit.'
-  run: ['kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"priorityClassNames":{"mon":"system-node-critical","osd":"system-node-critical","mgr":"system-cluster-critical"}}}''']
+  run: ['# when all PGs are active+clean (monitors, managers and OSDs restart one after the other): kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"priorityClassNames":{"mon":"system-node-critical","osd":"system-node-critical","mgr":"system-cluster-critical"}}}''']
   seen: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 80Mi. Container osd was using 3Gi, request is 0, has larger consumption of memory.'
   source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - says: 'The node was low on resource: ephemeral-storage'
@@ -4529,7 +4537,7 @@ messages:
   lasts: true
   means: 'the scheduler removed this Ceph daemon for a pod with a higher priority, since priorityClassNames of the CephCluster is empty'
   cure: 'Set spec.priorityClassNames of the CephCluster: system-node-critical for mon and osd, system-cluster-critical for mgr. Then see that the nodes have room for the requests of all pods.'
-  run: ['kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"priorityClassNames":{"mon":"system-node-critical","osd":"system-node-critical","mgr":"system-cluster-critical"}}}''']
+  run: ['# when all PGs are active+clean (monitors, managers and OSDs restart one after the other): kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"priorityClassNames":{"mon":"system-node-critical","osd":"system-node-critical","mgr":"system-cluster-critical"}}}''']
   seen: 'default-scheduler: preempting to accommodate a higher priority pod'
   source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - says: 'Pod was preempted by Kubelet to accommodate a critical pod'
@@ -4631,7 +4639,7 @@ messages:
 - says: 'refusing to mount {device} because it claims to be {found} but should be {wanted}'
   means: 'the link to the disk on this node points to another EBS volume ({found}) than the one wanted, so the driver protects the data'
   cure: 'Run udevadm trigger on the node, which renews the links in /dev/disk/by-id, then delete the pod, so that it is tried again. If it stays, drain and reboot the node. Do not mount or format the disk by hand.'
-  run: ['udevadm trigger --subsystem-match=block  # on {node}', '# then: kubectl -n {object_ns} delete pod {object}']
+  run: ['udevadm trigger --subsystem-match=block  # on {node}', '# then: kubectl -n {object_ns} delete pod {pod}']
   seen: 'refusing to mount /dev/nvme2n1 because it claims to be vol0fab1d5e3f72a5e23 but should be vol0771c312871b5d955'
   source: https://github.com/kubernetes-sigs/aws-ebs-csi-driver/issues/1224
 - says: 'stuck in attaching state for longer than'
@@ -4646,7 +4654,7 @@ messages:
 - says: 'Attachment point {device} is already in use'
   means: 'the EBS CSI driver chose device name {device}, which another disk of the node already has'
   cure: 'Update the EBS CSI driver to 1.22.0 or later. Until then delete the pod, so that it lands on another node in the zone.'
-  run: ['# until the driver is updated: kubectl -n {object_ns} delete pod {object}']
+  run: ['# until the driver is updated: kubectl -n {object_ns} delete pod {pod}']
   seen: 'InvalidParameterValue: Invalid value ''/dev/xvdb'' for unixDevice. Attachment point /dev/xvdb is already in use'
   source: https://github.com/kubermatic/kubeone/pull/2859
 - says: 'Iops to volume size ratio of {ratio} is too high; maximum is {most}'
@@ -4701,7 +4709,7 @@ messages:
   means: 'the Google Cloud machine allows only {most} disks of this type, and it has them already'
   cure: 'Let the pod run on another node in the zone: cordon this one for a moment and delete the pod. For the long run use larger machines, or fewer OSDs per node. The boot disk counts too.'
   run:
-  - '# if another node can take the pod: kubectl cordon {node} && kubectl -n {object_ns} delete pod {object}'
+  - '# if another node can take the pod: kubectl cordon {node} && kubectl -n {object_ns} delete pod {pod}'
   - '# when it runs there: kubectl uncordon {node}'
   seen: 'operation operation-1744802898292-632e394f4ad33-7301bb9b-ce176f79 failed (UNSUPPORTED_OPERATION): Maximum hyperdisk-balanced disks count should be less than or equal to [16], Requested : [17]'
   source: https://github.com/kubernetes-sigs/gcp-compute-persistent-disk-csi-driver/issues/1819
@@ -4871,7 +4879,7 @@ messages:
   means: 'this DigitalOcean machine has as many volumes attached as are allowed'
   cure: 'Let the pod run on another node: cordon this one for a moment and delete the pod. Add a node if all are full.'
   run:
-  - '# if another node can take the pod: kubectl cordon {node} && kubectl -n {object_ns} delete pod {object}'
+  - '# if another node can take the pod: kubectl cordon {node} && kubectl -n {object_ns} delete pod {pod}'
   - '# when it runs there: kubectl uncordon {node}'
   seen: 'rpc error: code = ResourceExhausted desc = cannot attach more volumes to the Droplet'
   source: https://github.com/digitalocean/csi-digitalocean/blob/master/driver/controller.go
@@ -4885,7 +4893,7 @@ messages:
   means: 'this Hetzner server has 16 volumes attached, and more are not possible'
   cure: 'Let the pod run on another node in the same location: cordon this one for a moment and delete the pod. Add a node if all are full.'
   run:
-  - '# if another node can take the pod: kubectl cordon {node} && kubectl -n {object_ns} delete pod {object}'
+  - '# if another node can take the pod: kubectl cordon {node} && kubectl -n {object_ns} delete pod {pod}'
   - '# when it runs there: kubectl uncordon {node}'
   seen: 'rpc error: code = ResourceExhausted desc = failed to publish volume: max number of attachments per server reached'
   source: https://github.com/hetznercloud/csi-driver/blob/main/internal/volumes/service.go
@@ -5060,7 +5068,7 @@ messages:
 - says: 'verifyMount: volume is owned by different node'
   means: 'the local volume lies on another node than the one the pod runs on'
   cure: 'Delete the pod, so that the scheduler places it at its volume. If the node was renamed, let it join again under its old name: the volume cannot move.'
-  run: ['kubectl -n {object_ns} delete pod {object}']
+  run: ['kubectl -n {object_ns} delete pod {pod}']
   seen: 'rpc error: code = Internal desc = verifyMount: volume is owned by different node'
   source: https://github.com/openebs/lvm-localpv/blob/develop/pkg/lvm/mount.go
 - says: 'verifyMount: device already mounted at'

@@ -280,7 +280,7 @@ messages:
   means: the pod was replaced by one of the same name while its network was being made; the kubelet still works on the old one
   cure: 'Wait two minutes: the kubelet drops the old sandbox by itself. If the message stays, delete the pod once more and restart the Multus pod of the node.'
   run:
-  - '# if the message stays after two minutes: kubectl -n {object_ns} delete pod {object}'
+  - '# if the message stays after two minutes: kubectl -n {object_ns} delete pod {pod}'
   - '# and with it: kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}'
   seen: 'Multus: [rook-ceph/rook-ceph-mon-a-0/1111]: expected pod UID "1111" but got "2222" from Kube API'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/multus/multus.go
@@ -381,7 +381,7 @@ messages:
   means: interface {iface} is still in the network of the pod, left from an attempt that broke off
   cure: 'Delete the pod so that it gets a new sandbox. If it happens again and again, give each network of the pod its own interface name in the annotation.'
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run: ['kubectl -n {object_ns} delete pod {object}']
+  run: ['kubectl -n {object_ns} delete pod {pod}']
   seen: 'validateIfName: interface name net1 already exists'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/multus/multus.go
 - says: 'getNetDelegate: cannot find network:'
@@ -447,7 +447,7 @@ messages:
   cure: 'Install the reference plugins (containernetworking/plugins) in /opt/cni/bin of every node, best by a DaemonSet so that new nodes have them; whereabouts, sriov, ovs and the default network bring theirs by their own DaemonSets. On k3s and Talos make sure that Multus mounts the folder which the runtime really uses.'
   run:
   - '# for a reference plugin, in the release of the other nodes: curl -fsSL https://github.com/containernetworking/plugins/releases/download/<release>/cni-plugins-linux-<arch>-<release>.tgz | tar -xz -C /opt/cni/bin ./{plugin}  # on {node}'
-  - '# for one that a DaemonSet brings: kubectl -n <namespace> delete pod <its pod on {node}>'
+  - '# if it is whereabouts, which its pod copies when it starts: kubectl delete pod -A -l app=whereabouts --field-selector spec.nodeName={node}'
   seen: 'error adding container to network "public-net": failed to find plugin "macvlan" in path [/opt/cni/bin /opt/cni/bin]'
   source: https://github.com/containernetworking/cni/blob/main/pkg/invoke/find.go
 - says: 'failed to lookup master "{master}": Link not found'
@@ -575,7 +575,7 @@ messages:
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'
-  - '# once the address is excluded: kubectl -n {object_ns} delete pod {object}'
+  - '# once the address is excluded: kubectl -n {object_ns} delete pod {pod}'
   seen: 'link net1 has address fd00:20::5 in DADFAILED state'
   source: https://github.com/containernetworking/plugins/blob/main/pkg/ip/addr_linux.go
 - says: 'failed to find host device'
@@ -651,7 +651,7 @@ messages:
   means: 'host-local still holds address {ip} for this sandbox, because an earlier attempt to make it broke off without cleaning up'
   cure: 'Delete the pod so that it gets a new sandbox. If the message stays, delete the file /var/lib/cni/networks/<network>/{ip} on the node after making sure that no running pod has this address.'
   run:
-  - 'kubectl -n {object_ns} delete pod {object}'
+  - 'kubectl -n {object_ns} delete pod {pod}'
   - '# if the message stays and no running pod has the address: rm /var/lib/cni/networks/<network>/{ip}  # on {node}'
   seen: 'failed to allocate for range 0: 10.244.1.7 has been allocated to 5f2c, duplicate allocation is not allowed'
   source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/allocator.go
@@ -853,7 +853,7 @@ messages:
   - 'Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/network-status'
   - 'CephCluster spec.network.addressRanges'
   run:
-  - '# if network-status lacks the interface: kubectl -n {ns} delete pod {object}'
+  - '# if network-status lacks the interface: kubectl -n {ns} delete pod {pod}'
   - '# if the range changed, to correct spec.network.addressRanges: kubectl -n {ns} edit cephcluster {cluster}'
   seen: "unable to find any IPv4 address in networks '192.168.20.0/24' interfaces ''"
   source: https://github.com/rook/rook/issues/12670
@@ -870,13 +870,17 @@ messages:
 - says: 'cni plugin not initialized'
   means: no file of a network plugin lies in /etc/cni/net.d of this node, so the node stays NotReady
   cure: 'Bring the pod of the default network (calico-node, cilium, kube-flannel, kube-ovn-cni) on this node to Running; it writes the file, and the node gets Ready by itself. If no such pod exists there, look at tolerations and nodeSelector of its DaemonSet.'
-  run: ['# if that pod runs, so that it writes the file again: kubectl -n <namespace> delete pod <its pod on {node}>']
+  run:
+  - '# if the pod of Calico or Cilium runs, so that it writes the file again: kubectl delete pod -A -l ''k8s-app in (calico-node,cilium,canal)'' --field-selector spec.nodeName={node}'
+  - '# the same for Flannel or Kube-OVN: kubectl delete pod -A -l ''app in (flannel,kube-ovn-cni)'' --field-selector spec.nodeName={node}'
   seen: 'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized'
   source: https://github.com/containerd/containerd/blob/main/internal/cri/server/status.go
 - says: 'No CNI configuration file in {dir}. Has your network provider started?'
   means: 'no file of a network plugin lies in {dir} of this node, so the node stays NotReady'
   cure: 'Bring the pod of the default network on this node to Running; it writes the file. If the pod runs, it writes to another folder than {dir}: compare its host path with network_dir of CRI-O.'
-  run: ['# if that pod runs, so that it writes the file again: kubectl -n <namespace> delete pod <its pod on {node}>']
+  run:
+  - '# if the pod of Calico or Cilium runs, so that it writes the file again: kubectl delete pod -A -l ''k8s-app in (calico-node,cilium,canal)'' --field-selector spec.nodeName={node}'
+  - '# the same for Flannel or Kube-OVN: kubectl delete pod -A -l ''app in (flannel,kube-ovn-cni)'' --field-selector spec.nodeName={node}'
   seen: 'NetworkPluginNotReady message:Network plugin returns error: No CNI configuration file in /etc/cni/net.d/. Has your network provider started?'
   source: https://github.com/openshift/multus-cni/issues/22
 - says: 'netplugin failed but error parsing its diagnostic message'
@@ -1023,7 +1027,7 @@ messages:
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'
-  - '# once it is corrected: kubectl -n {object_ns} delete pod {object}'
+  - '# once it is corrected: kubectl -n {object_ns} delete pod {pod}'
   seen: 'plugin type="macvlan" name="public-net" failed (add): invalid range set 0: Network 192.168.20.8/31 too small to allocate from'
   source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/range.go
 - says: 'RangeStart {address} not in network {network}'
@@ -1033,7 +1037,7 @@ messages:
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'
-  - '# once it is corrected: kubectl -n {object_ns} delete pod {object}'
+  - '# once it is corrected: kubectl -n {object_ns} delete pod {pod}'
   seen: 'invalid range set 0: RangeStart 192.168.21.10 not in network 192.168.20.0/24'
   source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/range.go
 - says: 'env var for WHEREABOUTS_NAMESPACE not set'
@@ -1051,7 +1055,7 @@ messages:
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'
-  - '# once it is corrected: kubectl -n {object_ns} delete pod {object}'
+  - '# once it is corrected: kubectl -n {object_ns} delete pod {pod}'
   seen: 'plugin type="macvlan" failed (add): CNI version 0.2.0 does not support more than 1 address per family'
   source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/config.go
 - says: 'fork/exec {plugin}: text file busy'
@@ -1204,7 +1208,7 @@ messages:
   cure: 'Restart the cilium pod of this node so that it drops endpoints of vanished pods, then delete the waiting pod. With Cilium chained behind Kube-OVN or Calico the address must be unique in the whole cluster, also over several VPCs.'
   run:
   - 'kubectl delete pod -A -l k8s-app=cilium --field-selector spec.nodeName={node}'
-  - '# once Cilium is Ready again: kubectl -n {object_ns} delete pod {object}'
+  - '# once Cilium is Ready again: kubectl -n {object_ns} delete pod {pod}'
   seen: 'Creation of endpoint failed due to invalid data: IP ipv4:10.17.239.232 is already in use'
   source: https://github.com/cilium/cilium/issues/37459
 - says: 'Cilium API client timeout exceeded'
@@ -1455,7 +1459,7 @@ messages:
   means: 'the card at PCI address {pci}, which this pod got before the node rebooted, is at another address now'
   cure: 'Delete the pod, so that the kubelet gives it a card that exists. If new pods get the old one too, delete the SR-IOV device plugin pod of this node first, which then looks for the cards anew.'
   run:
-  - 'kubectl -n {object_ns} delete pod {object}'
+  - 'kubectl -n {object_ns} delete pod {pod}'
   - '# if new pods get the old device too, before you delete them again: kubectl -n <namespace> delete pod <device plugin pod on {node}>'
   seen: 'error adding container to network "data-net": error with host device: lstat /sys/bus/pci/devices/0000:00:15.0: no such file or directory'
   source: 'https://github.com/kubernetes/kubernetes/issues/107928'
@@ -1464,7 +1468,7 @@ messages:
   means: 'device {device}, which this pod got before the node rebooted, has another number now'
   cure: 'Delete the pod, so that the kubelet gives it a card that exists. If new pods get the old one too, delete the SR-IOV device plugin pod of this node first, which then looks for the cards anew.'
   run:
-  - 'kubectl -n {object_ns} delete pod {object}'
+  - 'kubectl -n {object_ns} delete pod {pod}'
   - '# if new pods get the old device too, before you delete them again: kubectl -n <namespace> delete pod <device plugin pod on {node}>'
   seen: 'error gathering device information while adding custom device "/dev/vfio/100": no such file or directory'
   source: 'https://github.com/k8snetworkplumbingwg/sriov-network-device-plugin/issues/451'
@@ -1743,7 +1747,7 @@ messages:
 - says: 'Waiting for Tigera API server to be ready'
   weak: true
   means: 'the API server of Calico is not ready, and the Tigera operator waits for it'
-  cure: 'Look at the pods in namespace calico-apiserver and at the APIService v3.projectcalico.org. If object APIServer default does not exist, create it: newer releases of the operator need it.'
+  cure: 'If object APIServer default does not exist, create it: newer releases of the operator need it. If the pods of calico-apiserver do not run, make room on a node or correct their image. If they run but APIService v3.projectcalico.org is not available, let the Kubernetes API server reach them.'
   look: ['Pods calico-apiserver k8s-app=calico-apiserver', 'Pods calico-system k8s-app=calico-apiserver']
   run: ['# if APIServer default does not exist: echo ''{"apiVersion":"operator.tigera.io/v1","kind":"APIServer","metadata":{"name":"default"},"spec":{}}'' | kubectl create -f -']
   seen: 'TigeraStatus tiers Degraded: Waiting for Tigera API server to be ready'
@@ -1997,7 +2001,7 @@ messages:
   means: 'the network namespace of the pod still has {iface} from an earlier try that was not cleaned up'
   cure: 'Delete the pod; a new one gets a network namespace of its own. If it fails again, restart the container runtime on {node}; running containers go on.'
   run:
-  - 'kubectl -n {object_ns} delete pod {object}'
+  - 'kubectl -n {object_ns} delete pod {pod}'
   - '# if the new pod fails too, with containerd: systemctl restart containerd  # on {node}'
   seen: 'plugin type="bridge" failed (add): container veth name provided (eth0) already exists'
   source: https://github.com/containernetworking/plugins/blob/main/pkg/ip/link_linux.go
@@ -2006,7 +2010,7 @@ messages:
   means: 'the network namespace of the pod still has {iface} from an earlier try that was not cleaned up'
   cure: 'Delete the pod; a new one gets a network namespace of its own. If it fails again, restart the container runtime on {node}; running containers go on.'
   run:
-  - 'kubectl -n {object_ns} delete pod {object}'
+  - 'kubectl -n {object_ns} delete pod {pod}'
   - '# if the new pod fails too, with containerd: systemctl restart containerd  # on {node}'
   seen: 'plugin type="bridge" failed (add): container veth name ("eth0") peer provided ("veth3f1c02ab") already exists'
   source: https://github.com/containernetworking/plugins/blob/main/pkg/ip/link_linux.go
@@ -2479,7 +2483,7 @@ messages:
   look: ['Node status.allocatable']
   run:
   - '# first: kubectl -n <namespace> delete pod <device plugin pod on {node}>'
-  - '# once it runs again: kubectl -n {object_ns} delete pod {object}'
+  - '# once it runs again: kubectl -n {object_ns} delete pod {pod}'
   seen: 'failed to load netconf: runtime config DeviceID 0000:03:02.1 not found or unsupported'
   source: https://github.com/containernetworking/plugins/blob/main/plugins/main/host-device/host-device.go
 - says: 'interface needs to be set for ingress policy'
@@ -2553,7 +2557,7 @@ messages:
   run:
   - '# if an SriovNetwork made the definition: kubectl -n <operator-namespace> patch sriovnetworks.sriovnetwork.openshift.io {nad} --type merge -p ''{"spec":{"linkState":null}}'''
   - '# otherwise: kubectl -n {nad_ns} edit network-attachment-definitions {nad}'
-  - '# then: kubectl -n {object_ns} delete pod {object}'
+  - '# then: kubectl -n {object_ns} delete pod {pod}'
   seen: 'SRIOV-CNI failed to configure VF "failed to set vf 28 link state to 1: operation not supported"'
   source: https://github.com/k8snetworkplumbingwg/sriov-cni/issues/119
 - says: 'failed to set vf {vf} min_tx_rate to {low} Mbps: max_tx_rate to'
@@ -2724,7 +2728,7 @@ messages:
   cure: 'Set fs.inotify.max_user_instances=8192 in a file below /etc/sysctl.d on the node and run "sysctl --system"; then delete the Multus pod.'
   run:
   - 'echo fs.inotify.max_user_instances=8192 > /etc/sysctl.d/99-inotify-instances.conf && sysctl -p /etc/sysctl.d/99-inotify-instances.conf  # on {node}'
-  - '# then: kubectl -n {object_ns} delete pod {object}'
+  - '# then: kubectl -n {object_ns} delete pod {pod}'
   seen: 'failed to create new watcher for "/host/etc/cni/net.d": too many open files'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/server/config/manager.go
 - says: 'cannot get cniVersion in master CNI config file "{file}"'
@@ -2800,7 +2804,7 @@ messages:
 - says: 'client pods are not yet ''Running'''
   means: Multus cannot give the test pods of Rook an interface or an address in the networks for Ceph
   cure: 'Repair the network of the test pods multus-validation-test-client-...: mostly the range of the NetworkAttachmentDefinition is too small for all daemons (about ten addresses for each node), its master interface is missing on a node, or Multus does not run there.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config', 'Pods {ns} app=multus-validation-test-client']
   seen: 'multus validation test timed out: all 128 client pods are not yet ''Running'': found 96'
   source: https://github.com/rook/rook/issues/12491
 - says: 'image pull daemonset for node type "{type}" expects zero scheduled pods'
@@ -2902,7 +2906,7 @@ messages:
   cure: Give the NetworkAttachmentDefinition a range of IPv6, and write the same into spec.network.addressRanges of the CephCluster. If its annotation network-status lacks the whole interface, delete the pod, so that Multus makes it.
   look: ['CephCluster spec.network.addressRanges', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - '# if network-status lacks the whole interface: kubectl -n {ns} delete pod {object}'
+  - '# if network-status lacks the whole interface: kubectl -n {ns} delete pod {pod}'
   - '# if the network has no range of IPv6: kubectl -n {nad_ns} edit network-attachment-definitions {nad}'
   - '# and to write the same into spec.network.addressRanges: kubectl -n {ns} edit cephcluster {cluster}'
   seen: 'unable to find any IPv6 address in networks ''fd00:20::/64'' interfaces '''''
@@ -3157,7 +3161,7 @@ messages:
   means: 'the default network of this node gave the pod an interface but no address for eth0'
   cure: 'Look at the first file in /etc/cni/net.d of the node: its plugin must have an ipam part, and with Multus its clusterNetwork or first delegate must be the network of the cluster. Correct it, then delete the pod.'
   run:
-  - '# once the first file is corrected: kubectl -n {object_ns} delete pod {object}'
+  - '# once the first file is corrected: kubectl -n {object_ns} delete pod {pod}'
   - 'ls /etc/cni/net.d; grep -HE ''ipam|clusterNetwork'' /etc/cni/net.d/*.conf*  # on {node}'
   seen: 'failed to setup network for sandbox "3f0a": failed to find network info for sandbox "3f0a"'
   source: https://github.com/containerd/containerd/blob/main/internal/cri/server/sandbox_run.go
@@ -3571,7 +3575,7 @@ messages:
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'
-  - '# once no address is given out twice: kubectl -n {object_ns} delete pod {object}'
+  - '# once no address is given out twice: kubectl -n {object_ns} delete pod {pod}'
   seen: 'plugin type="ipvlan" name="public-net" failed (add): failed to add IP addr {Interface:0xc000 Address:{IP:192.168.20.9 Mask:ffffff00} Gateway:<nil>} to "net1": address already in use'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
 - says: 'failed to allocate all requested IPs: {ip}'
@@ -3780,7 +3784,7 @@ messages:
   means: 'the small "pause" process of this pod has ended, mostly since it was killed for want of memory or the container runtime was restarted, so its containers cannot start'
   cure: 'Delete the pod if the kubelet does not make a new sandbox within some minutes. If many pods of the node say so, look for a lack of memory there.'
   run:
-  - '# if no new sandbox comes within some minutes: kubectl -n {object_ns} delete pod {object}'
+  - '# if no new sandbox comes within some minutes: kubectl -n {object_ns} delete pod {pod}'
   - 'dmesg -T | grep -i ''killed process''  # on {node}'
   seen: 'Error: sandbox container "3f0a" is not running'
   source: https://github.com/containerd/containerd/blob/release/2.3/internal/cri/server/container_create.go
@@ -3800,7 +3804,7 @@ messages:
   means: 'the mount of volume {volume} broke off on this node: Ceph was out of reach for too long, or has blocked the address of the node'
   cure: 'Bring Ceph to health and the network of this node in order first. Then delete all pods on this node that use the volume, so that it is mounted anew; if that hangs, drain and reboot the node. The data in Ceph is whole.'
   run:
-  - '# once Ceph and the network are well, together with all other pods of the node that use the volume: kubectl -n {object_ns} delete pod {object}'
+  - '# once Ceph and the network are well, together with all other pods of the node that use the volume: kubectl -n {object_ns} delete pod {pod}'
   - '# if that hangs, before the node is rebooted: kubectl drain {node} --ignore-daemonsets --delete-emptydir-data'
   - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'
   seen: 'Error: failed to generate container "3f0a" spec: failed to generate spec: failed to stat "/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount": stat /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: input/output error'
@@ -3810,7 +3814,7 @@ messages:
   means: 'the file system of the volume has become read-only on this node, mostly after Ceph was out of reach, so containerd cannot set its SELinux labels'
   cure: 'Bring Ceph to health first. Then delete all pods on this node that use the volume, so that it is mounted anew. If the volume shall be read-only, set readOnly: true at persistentVolumeClaim in the pod: then nothing is labelled.'
   run:
-  - '# once Ceph is well, together with all other pods of the node that use the volume: kubectl -n {object_ns} delete pod {object}'
+  - '# once Ceph is well, together with all other pods of the node that use the volume: kubectl -n {object_ns} delete pod {pod}'
   - '# if the volume shall be read-only, to set readOnly: kubectl -n {object_ns} edit {workload}'
   seen: 'Error: failed to generate container "3f0a" spec: failed to generate spec: relabel "/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount" with "system_u:object_r:container_file_t:s0:c1,c2" failed: lsetxattr /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: read-only file system'
   source: https://github.com/containerd/containerd/blob/release/2.3/internal/cri/opts/spec_linux_opts.go
@@ -3819,7 +3823,7 @@ messages:
   means: 'the file system of the volume has become read-only on this node, mostly after Ceph was out of reach, so CRI-O cannot set its SELinux labels'
   cure: 'Bring Ceph to health first. Then delete all pods on this node that use the volume, so that it is mounted anew. If the volume shall be read-only, set readOnly: true at persistentVolumeClaim in the pod: then nothing is labelled.'
   run:
-  - '# once Ceph is well, together with all other pods of the node that use the volume: kubectl -n {object_ns} delete pod {object}'
+  - '# once Ceph is well, together with all other pods of the node that use the volume: kubectl -n {object_ns} delete pod {pod}'
   - '# if the volume shall be read-only, to set readOnly: kubectl -n {object_ns} edit {workload}'
   seen: 'Error: relabel failed /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: lsetxattr(label=system_u:object_r:container_file_t:s0:c1,c2) /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: read-only file system'
   source: https://github.com/cri-o/cri-o/blob/release-1.36/server/label_linux.go
@@ -4158,7 +4162,9 @@ messages:
 - says: 'Invalid controller ''{controller}'' provided'
   means: 'ENABLED_CONTROLLERS of calico-kube-controllers names {controller}, which does not exist'
   cure: 'Set it in Deployment calico-kube-controllers to node, which frees the addresses of deleted nodes, or apply the manifest of the release again.'
-  run: ['kubectl -n {object_ns} set env deployment/calico-kube-controllers ENABLED_CONTROLLERS=node']
+  run:
+  - '# if Calico keeps its data in Kubernetes, not in etcd: kubectl -n {object_ns} set env deployment/calico-kube-controllers ENABLED_CONTROLLERS=node'
+  - '# with etcd, to correct only that name: kubectl -n {object_ns} edit deployment calico-kube-controllers'
   seen: '[FATAL][1] runconfig.go 676: Invalid controller ''nodes'' provided.'
   source: https://github.com/projectcalico/calico/blob/release-v3.32/kube-controllers/pkg/config/runconfig.go
 

@@ -33,7 +33,7 @@ messages:
 - says: 'results ConfigMap rook-ceph-detect-version. timed out waiting for results ConfigMap'
   weak: true
   means: the pod of the Job rook-ceph-detect-version never ran to its end within 15 minutes, so Rook does not know the Ceph release of the image
-  cure: 'See why that pod does not run. Image not pulled: correct spec.cephVersion.image of the CephCluster. Pending: correct spec.placement.mon, which this Job uses too. Stuck in ContainerCreating: repair the pod network of its node. The operator then tries again by itself.'
+  cure: If the image is not pulled, correct spec.cephVersion.image of the CephCluster. If the pod is Pending, correct spec.placement.mon, which this Job uses too. If it is stuck in ContainerCreating, repair the pod network of its node. The operator then starts the Job again by itself.
   look: ['Pods {ns} app=rook-ceph-detect-version', 'CephCluster spec.cephVersion.image']
   run: ['# if the image or spec.placement.mon is wrong: kubectl -n {ns} edit cephcluster {cluster}']
   seen: 'failed the ceph version check: failed to complete ceph version job: failed to run CmdReporter rook-ceph-detect-version successfully. failed waiting for results ConfigMap rook-ceph-detect-version. timed out waiting for results ConfigMap'
@@ -48,7 +48,7 @@ messages:
 - says: 'failed to complete ceph version job'
   weak: true
   means: the Job rook-ceph-detect-version, which asks the Ceph image for its release, did not finish
-  cure: 'Look at the pod of that Job: it cannot be scheduled, cannot pull spec.cephVersion.image, or gets no network. Repair that; the operator starts the Job again.'
+  cure: If the image is not pulled, correct spec.cephVersion.image of the CephCluster. If the pod is Pending, correct spec.placement.mon, which this Job uses too. If it is stuck in ContainerCreating, repair the pod network of its node. The operator then starts the Job again by itself.
   look: ['Pods {ns} app=rook-ceph-detect-version', 'CephCluster spec.cephVersion.image']
   seen: 'failed to reconcile CephCluster "rook-ceph/rook-ceph". failed the ceph version check: failed to complete ceph version job: context canceled'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/version.go
@@ -99,14 +99,14 @@ messages:
 - says: 'waiting for ceph monitors upgrade to finish.'
   if: ['Ceph health.checks.MON_DOWN']
   means: 'a monitor is down, so the operator does not go on with the upgrade of the others'
-  cure: 'Bring the missing monitor back first: see why its pod does not run, or uncordon its node. The upgrade then goes on by itself.'
+  cure: 'Bring the missing monitor back first: start its node, or uncordon it once the maintenance is over; free space if the disk there is full; correct spec.cephVersion.image of the CephCluster if the image is not pulled. The upgrade then goes on by itself.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run: ['# if its node is cordoned and the maintenance is over: kubectl uncordon <node of the mon>']
   seen: 'waiting for ceph monitors upgrade to finish. current version: 18.2.4-0 reef. expected version: 19.2.1-0 squid. will reconcile again in 1m0s'
   source: 'https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/version.go'
 - says: 'attempt to determine ceph version for the current cluster image timed out'
   means: the CephCluster has not yet recorded the release of its current image, because its version job has not finished
-  cure: Look at the status message of the CephCluster and at the Job rook-ceph-detect-version, and repair what stops them; this controller goes on by itself afterwards.
+  cure: Get the Job rook-ceph-detect-version to finish. If the image is not pulled, correct spec.cephVersion.image of the CephCluster. If the pod is Pending, correct spec.placement.mon, which this Job uses too. If it is stuck in ContainerCreating, repair the pod network of its node. Mend any other fault in the status of the CephCluster; this controller then goes on by itself.
   look: ['Pods {ns} app=rook-ceph-detect-version', 'CephCluster spec.cephVersion.image']
   seen: 'ceph version not found for image "quay.io/ceph/ceph:v19.2.1" used by cluster "rook-ceph" in namespace "rook-ceph". attempt to determine ceph version for the current cluster image timed out'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/version.go
@@ -225,7 +225,7 @@ messages:
   source: 'https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go'
 - says: 'mon "{mon}" NOT found in quorum and timeout exceeded, mon will be failed over'
   means: mon {mon} was out of the quorum for longer than the time limit, so Rook now puts a new mon in its place
-  cure: 'Let the replacement finish. If it repeats, see why the pod of the new mon does not start or join: too few schedulable nodes, or blocked ports 3300 and 6789 between the nodes.'
+  cure: Let the replacement finish. If it repeats and the pod of the new mon is Pending, add or uncordon a node, or loosen spec.placement.mon of the CephCluster. If the pod runs but does not join, open ports 3300 and 6789 between the nodes.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'W | op-mon: mon "c" NOT found in quorum and timeout exceeded, mon will be failed over'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
@@ -576,7 +576,7 @@ messages:
   in: [rook-ceph-osd]
   means: the node shows no local disk at all to the pod of this OSD
   cure: Attach the disk of this OSD to the node again, or repair its controller or driver ("lsblk" shows no disk), then delete the pod.
-  run: ['# when the node shows the disk again: kubectl -n {object_ns} delete pod {object}', 'lsblk  # on {node}']
+  run: ['# when the node shows the disk again: kubectl -n {object_ns} delete pod {pod}', 'lsblk  # on {node}']
   seen: 'no devices to scan for OSD 3'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/spec.go
 - says: 'failed to get latest cephx lockbox key for OSD'
@@ -591,7 +591,7 @@ messages:
   means: the other OSDs reported this one as down again and again, so it stopped itself and its pod now sleeps for hours
   cure: 'Repair the network of this node first: packet loss, MTU or a blocked cluster network. Then delete the pod of the OSD; it does not start again before the sleep is over. spec.storage.flappingRestartIntervalHours sets the length.'
   look: ['CephCluster spec.storage.flappingRestartIntervalHours']
-  run: ['# when the network of the node is repaired: kubectl -n {object_ns} delete pod {object}']
+  run: ['# when the network of the node is repaired: kubectl -n {object_ns} delete pod {pod}']
   seen: 'OSD daemon exited with code 0, possibly due to OSD flapping. The OSD pod will sleep for 24 hours. Restart the pod manually once the flapping issue is fixed'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/spec.go
 - says: 'failed to get or create auth key for client.bootstrap-osd'
@@ -604,7 +604,7 @@ messages:
 - says: 'failed to provision OSD(s) on {kind} {name}.'
   weak: true
   means: the prepare job for {name} failed; the text after it is what ceph-volume said
-  cure: Read the last lines of the pod rook-ceph-osd-prepare-* for {name}; they name the disk and the reason. After the repair restart the operator, which starts the job again.
+  cure: 'Mend the disk that the prepare job for {name} names: free it if LVM, multipath or a mount holds it; replace it or take it out of spec.storage after I/O errors; clear old data only once it is proved worthless. Then restart the operator, which starts the job again.'
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   run: ['# after the repair: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
   seen: 'E | op-osd: failed to provision OSD(s) on node worker-1. &{OSDs:[] Status:failed PvcBackedOSD:false Message:failed to configure devices: failed to initialize osd}'
@@ -671,7 +671,7 @@ messages:
 - says: 'user has specified valid nodes for storage, but dataDirHostPath is empty'
   means: spec.dataDirHostPath of the CephCluster is empty, and OSDs on disks of nodes need it
   cure: Set spec.dataDirHostPath of the CephCluster to /var/lib/rook. The mons need a restart afterwards, one after the other, so that they too keep their data there.
-  run: ['kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}''']
+  run: ['# for a new cluster, or with three monitors or more in quorum (they restart with an empty folder, and the path can never change): kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}''']
   seen: 'failed to provision OSDs on nodes. user has specified valid nodes for storage, but dataDirHostPath is empty. user must set CephCluster dataDirHostPath'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/create.go
 - says: 'device set "{set}" name is duplicated, OSDs cannot be configured'
@@ -1104,25 +1104,28 @@ messages:
 - says: 'gave up waiting for deployment "{deployment}" to update'
   weak: true
   means: the new pod of {deployment} did not become ready in time, so the operator stops here and tries again later
-  cure: 'See why the pod of {deployment} is not ready: its events name a lack of memory or room, an image that cannot be pulled, or a crash. The reconcile goes on once it is ready.'
+  cure: 'Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that. Change these in the Rook resource, not the Deployment. After a crash mend the fault in its log. The reconcile goes on once it is ready.'
+  look: ['Pods {ns} rook_cluster={ns}']
   seen: 'failed to start ceph mgr: gave up waiting for deployment "rook-ceph-mgr-a" to update because "ProgressDeadlineExceeded"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/deployment.go
 - says: 'timed out waiting on deployment "{deployment}"'
   weak: true
   means: the new pod of {deployment} did not become ready in time after an update
-  cure: 'See why the pod of {deployment} is not ready: its events name a lack of memory or room, an image that cannot be pulled, or a crash.'
+  cure: 'Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that. Change these in the Rook resource, not the Deployment. After a crash mend the fault in its log. The reconcile goes on once it is ready.'
+  look: ['Pods {ns} rook_cluster={ns}']
   seen: 'failed to update OSD deployment "rook-ceph-osd-3": timed out waiting on deployment "rook-ceph-osd-3"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/deployment.go
 - says: 'progress deadline exceeded on deployment "{deployment}"'
   weak: true
   means: Kubernetes gave up the update of {deployment}, because its new pod did not become ready
-  cure: 'See why the pod of {deployment} is not ready: its events name a lack of memory or room, an image that cannot be pulled, or a crash.'
+  cure: 'Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that. Change these in the Rook resource, not the Deployment. After a crash mend the fault in its log. The reconcile goes on once it is ready.'
+  look: ['Pods {ns} rook_cluster={ns}']
   seen: 'failed to update OSD deployment "rook-ceph-osd-3": progress deadline exceeded on deployment "rook-ceph-osd-3"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/deployment.go
 - says: 'failed to start ceph mgr'
   weak: true
   means: the mgr did not come up, and no OSD is made before it does
-  cure: See the events of the pod rook-ceph-mgr-a and repair what keeps it from being ready; the operator then goes on.
+  cure: Get the mgr rook-ceph-mgr-a ready. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The operator then goes on.
   look: ['Pods {ns} app=rook-ceph-mgr']
   seen: 'failed to create cluster: failed to start ceph mgr: failed to enable mgr services'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
@@ -1243,7 +1246,7 @@ messages:
   - '# if spec.network.addressRanges is wrong: kubectl -n {ns} edit cephcluster {cluster}'
   - '# if public_network is wrong in rook-config-override: kubectl -n {ns} edit configmap rook-config-override'
   - '# if it was set wrong in Ceph by hand: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global public_network <network>'
-  - '# afterwards: kubectl -n {object_ns} delete pod {object}'
+  - '# afterwards: kubectl -n {object_ns} delete pod {pod}'
   seen: '-1 unable to find any IPv4 address in networks ''192.168.20.0/24'' interfaces '''''
   source: https://github.com/rook/rook/issues/12670
 - says: 'host network is {state} for the cluster but mon "{mon}" is'
@@ -1885,7 +1888,7 @@ messages:
 - says: 'but no node drain is detected'
   weak: true
   means: an OSD is down although its node is neither cordoned nor gone, so its pod or disk has a fault
-  cure: See why the pod of that OSD is not ready, and repair it before any node is drained.
+  cure: 'Bring that OSD back before any node is drained: after OOMKilled raise the memory limit in spec.resources.osd of the CephCluster; attach a missing disk again; make room on its node if the pod is Pending. Replace a dead disk once all PGs are active+clean without it.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'osd "rook-ceph-osd-3" is down on node "worker-1" but no node drain is detected'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
@@ -1961,7 +1964,7 @@ messages:
   in: [rook-ceph-operator]
   means: the ConfigMap {map} is missing in the namespace of the operator
   cure: Make the ConfigMap; for rook-ceph-operator-config an empty one is enough, since the operator only needs it to exist.
-  run: ['kubectl -n {operator_ns} create configmap {map}']
+  run: ['# if it is rook-ceph-operator-config that is missing: kubectl -n {operator_ns} create configmap rook-ceph-operator-config']
   seen: 'failed to retrieve "rook-ceph-operator-config" configmap. configmaps "rook-ceph-operator-config" not found'
   source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
 - says: 'configmap "rook-ceph-csi-config" not found'
@@ -2224,7 +2227,7 @@ messages:
 - says: 'failed to create enough required devices, required:'
   weak: true
   means: ceph-volume would make fewer OSDs than spec.storage asks for on this node; its lines above say why
-  cure: Read the lines that start with --> above this one. Mostly the metadataDevice is full, or the disk is too small for osdsPerDevice. Correct spec.storage of the CephCluster and restart the operator.
+  cure: 'Correct spec.storage of the CephCluster: if the metadataDevice is full, name a larger one or fewer disks for it; if a disk is too small for osdsPerDevice, lower that. Then restart the operator. Any other reason stands in the lines above that start with -->.'
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   run:
   - 'kubectl -n {ns} edit cephcluster {cluster}'
@@ -2477,7 +2480,7 @@ messages:
 - says: 'radosgw-admin {...}: signal: interrupt'
   if: ['Ceph no osdmap.num_up_osds']
   means: 'no OSD is up, so the pools of the object store do not answer'
-  cure: 'See with "ceph osd tree" whether the OSDs are down or none was made yet; the logs of the pods rook-ceph-osd-prepare tell why a disk got none. The object store goes on by itself once they are up.'
+  cure: If no OSD was made yet, select empty disks in spec.storage of the CephCluster and restart the operator; the prepare jobs log why they skip a disk. If OSDs are down, bring back their nodes or disks, or raise spec.resources.osd after OOMKilled. The object store goes on by itself once they are up.
   look: ['Pods {ns} app=rook-ceph-osd', 'Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'ceph-object-zonegroup-controller: failed to reconcile: radosgw-admin realm get failed with code -1: signal: interrupt'
   source: 'https://github.com/rook/rook/issues/10268'
@@ -2550,7 +2553,7 @@ messages:
   run:
   - '# if permission is denied, to read the present key: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get-key client.osd-lockbox.<uuid of the osd>'
   - '# if the tag has another key: lvchange --deltag ceph.cephx_lockbox_secret=<old key> --addtag ceph.cephx_lockbox_secret=<new key> <logical volume>  # on {node}'
-  - '# afterwards: kubectl -n {object_ns} delete pod {object}'
+  - '# afterwards: kubectl -n {object_ns} delete pod {pod}'
   - 'lvs -o lv_path,lv_tags | grep ceph.osd_id  # on {node}'
   seen: 'RuntimeError: Unable to retrieve dmcrypt secret'
   source: https://github.com/rook/rook/issues/18282
@@ -2698,7 +2701,9 @@ messages:
   lasts: true
   means: 'the last Helm release, or a manifest, has a {kind} in the version policy/v1beta1, which Kubernetes 1.25 removed'
   cure: 'Helm: run the plugin mapkubeapis on the release, then the upgrade again. Manifests: take those of a Rook release that supports this Kubernetes release. In future upgrade Rook before Kubernetes.'
-  run: ['helm plugin install https://github.com/helm/helm-mapkubeapis', 'helm mapkubeapis rook-ceph -n {operator_ns}']
+  run:
+  - '# with Helm, if the plugin is missing: helm plugin install https://github.com/helm/helm-mapkubeapis'
+  - '# with Helm, for the release that fails (mostly rook-ceph): helm mapkubeapis <release> -n <namespace>'
   seen: 'UPGRADE FAILED: unable to build kubernetes objects from current release manifest: resource mapping not found for name: "00-rook-privileged" namespace: "" from "": no matches for kind "PodSecurityPolicy" in version "policy/v1beta1"'
   source: https://github.com/rook/rook/issues/10826
 - says: '{kind} "{name}" in namespace "{...}" exists and cannot be imported into the current release'
@@ -2765,7 +2770,7 @@ messages:
 - says: 'failed to set login credentials for the ceph'
   if: ['Ceph no mgrmap.available']
   means: 'no mgr is active, so the dashboard cannot be set up'
-  cure: 'Bring a mgr up first: the events and the last log of the pods rook-ceph-mgr-* tell why none runs. The operator then goes on by itself.'
+  cure: Bring a mgr up first. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The operator then goes on by itself.
   look: ['Pods {ns} app=rook-ceph-mgr']
   seen: 'failed modules: "dashboard". failed to initialize dashboard: failed to set login credentials for the ceph dashboard: failed to set login creds on mgr'
   source: 'https://github.com/rook/rook/issues/12113'
@@ -2782,7 +2787,7 @@ messages:
 - says: 'failed to create a self signed cert for the ceph'
   if: ['Ceph no mgrmap.available']
   means: 'no mgr is active, so the dashboard cannot be set up'
-  cure: 'Bring a mgr up first: the events and the last log of the pods rook-ceph-mgr-* tell why none runs. The operator then goes on by itself.'
+  cure: Bring a mgr up first. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The operator then goes on by itself.
   look: ['Pods {ns} app=rook-ceph-mgr']
   seen: 'failed to initialize dashboard: failed to create a self signed cert for the ceph dashboard: failed to create self signed cert on mgr: context deadline exceeded'
   source: 'https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mgr/dashboard.go'
@@ -2845,7 +2850,7 @@ messages:
   run:
   - '# if the last change was in spec.gateway.rgwConfig or spec.hosting: kubectl -n {ns} edit cephobjectstore {store}'
   - '# if it was in the settings of Ceph: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> <option>'
-  - '# afterwards: kubectl -n {object_ns} delete pod {object}'
+  - '# afterwards: kubectl -n {object_ns} delete pod {pod}'
   seen: 'Startup probe failed: FAIL: HTTP code 500 suggests an RGW misconfiguration.'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw-probe.sh
 - says: 'RGW health check failed with error code: 7.'
@@ -3247,8 +3252,8 @@ messages:
   means: 'the operator serves only its own namespace {watched}, so it leaves a CephCluster and its pools in any other namespace alone'
   cure: 'Set ROOK_CURRENT_NAMESPACE_ONLY to "false" in the ConfigMap rook-ceph-operator-config (chart rook-ceph: currentNamespaceOnly), and restart the operator. Or make the CephCluster in the namespace {watched}.'
   run:
-  - 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CURRENT_NAMESPACE_ONLY":"false"}}'''
-  - 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
+  - '# if no other Rook operator serves the other namespaces: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CURRENT_NAMESPACE_ONLY":"false"}}'''
+  - '# then: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
   seen: 'I | operator: watching the current namespace "rook-ceph" for Ceph CRs'
   source: https://github.com/rook/rook/issues/4667
 - says: 'ImplicitTenantSetting can only be ''swift'', ''s3'', ''true'' or ''false'', not "{value}"'
@@ -3624,7 +3629,7 @@ messages:
   in: [rook-ceph]
   weak: true
   means: 'the daemon has not opened its socket when the probe asks: it still starts, or it has ended'
-  cure: 'Ignore it if it comes once after a start. If it goes on, the log of the daemon, also of its last run, says what holds it up. A probe of your own in spec.healthCheck of the CephCluster needs enough initialDelaySeconds and failureThreshold.'
+  cure: Ignore it if it comes once after a start. If it goes on, mend the fault in the log of the daemon or of its last run; after OOMKilled raise its memory limit. If it only starts slowly, give a probe of your own in spec.healthCheck of the CephCluster more initialDelaySeconds and failureThreshold.
   look: ['CephCluster spec.healthCheck.livenessProbe']
   run: ['# if a probe of your own leaves too little time: kubectl -n {ns} edit cephcluster {cluster}']
   seen: 'Liveness probe failed: admin_socket: exception getting command descriptions: [Errno 2] No such file or directory'
@@ -3713,7 +3718,7 @@ messages:
 - says: 'failed to run CmdReporter rook-ceph-csi-detect-version'
   releases: 'rook <1.16'
   means: 'the operator could not learn the release of the CSI image, so it made no CSI pods, and it does not try again by itself'
-  cure: 'See why the Job rook-ceph-csi-detect-version failed (image not pulled, no node for it, a webhook that did not answer), repair that, then restart the operator.'
+  cure: Get the Job rook-ceph-csi-detect-version to run. If its image is not pulled, correct ROOK_CSI_CEPH_IMAGE or the access to the registry; if no node takes it, correct CSI_PROVISIONER_TOLERATIONS or CSI_PROVISIONER_NODE_AFFINITY; if a webhook did not answer, bring that back. Then restart the operator.
   look: ['Pods {operator_ns} app=rook-ceph-csi-detect-version']
   run: ['# after the repair: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
   seen: 'E | ceph-csi: invalid csi version. failed to run CmdReporter rook-ceph-csi-detect-version successfully. failed to run job.'
@@ -4481,7 +4486,7 @@ messages:
   restart_cures: true
   means: 'the file ceph.conf of this pod was written once without the right to change it, and this release of Rook wants to write it again'
   cure: 'Delete this pod; the new one starts with a fresh folder. Rook 1.10.8 and later do not have this fault.'
-  run: ['kubectl -n {object_ns} delete pod {object}']
+  run: ['kubectl -n {object_ns} delete pod {pod}']
   seen: 'failed to copy connection config to /etc/ceph. failed to write "/etc/ceph/ceph.conf": open /etc/ceph/ceph.conf: permission denied'
   source: https://github.com/rook/rook/pull/11399
 - says: 'status.endpoints.{field}: Invalid value: "null"'
@@ -4685,7 +4690,7 @@ messages:
 - says: 'refusing to upgrade. Either fix the'
   if: ['Ceph health.checks.MDS_ALL_DOWN']
   means: 'a filesystem has no running MDS, which Ceph counts as HEALTH_ERR, and Rook starts no upgrade in that state'
-  cure: 'Get the MDS pods to run first; their events and logs name the cause. If the filesystem was given up on purpose, remove its CephFilesystem properly. The upgrade starts afterwards.'
+  cure: Get the MDS pods to run first. If a pod is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise the memory limit in spec.metadataServer.resources. If the filesystem was given up on purpose, remove its CephFilesystem properly. The upgrade starts afterwards.
   look: ['Pods {ns} app=rook-ceph-mds']
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
@@ -4726,7 +4731,7 @@ messages:
   if: ['CephCluster spec.mon.volumeClaimTemplate.spec.storageClassName']
   lasts: true
   means: 'the StorageClass {value} has not made the volume for the monitor'
-  cure: 'See that the StorageClass {value} exists and can make volumes; the events of the claim name the reason. Monitors cannot live on storage of the same Ceph cluster. Change spec.mon.volumeClaimTemplate if another class is meant.'
+  cure: 'Create the StorageClass {value} if it is missing, or get its provisioner to run; if it has none, create a PersistentVolume for each monitor. The claim''s events name any other reason. Monitors cannot live on storage of the same Ceph cluster. Change spec.mon.volumeClaimTemplate if another class is meant.'
   look: ['StorageClass/{value} provisioner']
   run: ['# if another class is meant: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"volumeClaimTemplate":{"spec":{"storageClassName":"<class>"}}}}}''']
   seen: '0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. preemption: 0/3 nodes are available'
@@ -4859,7 +4864,7 @@ messages:
   if: ['Ceph no osdmap.num_osds']
   releases: 'rook >=1.9.0'
   means: 'the cluster has no OSD yet, so Ceph does not know the place or the device class that the pool asks for'
-  cure: 'See why no disk became an OSD; the logs of the pods rook-ceph-osd-prepare name the reason for each disk. The pool follows by itself.'
+  cure: Give the nodes empty disks, select them in spec.storage of the CephCluster, then restart the operator. Clear a used disk only once its content is proved worthless. The logs of the pods rook-ceph-osd-prepare name the reason for each skipped disk. The pool follows by itself.
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'failed to create object pools: failed to create metadata pools: failed to create pool "my-store.rgw.control": failed to create replicated crush rule "my-store.rgw.control": failed to create crush rule my-store.rgw.control: exit status 22'
   source: https://github.com/rook/rook/issues/11333
@@ -4894,7 +4899,7 @@ messages:
   run:
   - '# first, if it stands in spec.cephConfig: kubectl -n {ns} edit cephcluster {cluster}'
   - '# if it stands in rook-config-override: kubectl -n {ns} edit configmap rook-config-override'
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm osd osd_memory_target'
+  - '# if the OSDs have a memory limit, and the setting is near or above it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm osd osd_memory_target'
   - '# if it is set for another section, such as global or one OSD: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> osd_memory_target'
   seen: 'Last State: Terminated, Reason: OOMKilled, Exit Code: 137'
   source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
@@ -4902,7 +4907,7 @@ messages:
   if: ['Deployment/rook-ceph-operator no spec.replicas']
   means: 'the Rook operator is scaled to 0, and only it can release these objects'
   cure: 'Scale the operator to 1 again and wait; it cleans up each object and then removes its finalizer. Do not remove finalizers by hand while the data may still be needed.'
-  run: ['kubectl -n {operator_ns} scale deploy/rook-ceph-operator --replicas=1']
+  run: ['# only if these objects shall really go, as the operator then deletes their pools and may wipe the disks: kubectl -n {operator_ns} scale deploy/rook-ceph-operator --replicas=1']
   seen: 'Some content in the namespace has finalizers remaining: cephblockpool.ceph.rook.io in 1 resource instances, cephcluster.ceph.rook.io in 1 resource instances'
   source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/ceph-teardown.md
 - says: 'failed to list watchers for pool/imageName'
@@ -5052,7 +5057,7 @@ messages:
   means: 'the livenessProbe that the CephCluster sets kills the daemon: it begins before the daemon has opened its socket, or asks at the socket of another one, as this release of Rook gives all daemons the question of the first'
   cure: 'Remove the probe from spec.healthCheck.livenessProbe of the CephCluster; Rook''s own then holds again. From Rook 1.6.4 on each daemon is asked at its own socket; set initialDelaySeconds, such as 60, if you need a probe of your own there.'
   look: ['CephCluster spec.healthCheck.livenessProbe']
-  run: ['kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":null}}}''']
+  run: ['kubectl -n {ns} edit cephcluster {cluster}']
   seen: 'Liveness probe failed: admin_socket: exception getting command descriptions: [Errno 2] No such file or directory'
   source: https://github.com/rook/rook/issues/7842
 - says: 'configuring new device "/dev/sd{disk}{number>1}"'
@@ -5212,7 +5217,7 @@ messages:
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/mds/mds.go
 - says: 'failed to get mds id from rank 0'
   means: 'the filesystem has no active MDS, and Rook updates MDSes only while one serves it'
-  cure: 'Bring an MDS up first: see why the rook-ceph-mds pods do not run, and whether ceph fs status shows the filesystem as failed. If someone took it down, ceph fs set NAME joinable true lets the MDSes join again. The upgrade then goes on by itself.'
+  cure: Bring an MDS up first. If a pod is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise the memory limit in spec.metadataServer.resources. If someone took the filesystem down (failed), ceph fs set NAME joinable true lets the MDSes join again. The upgrade then goes on by itself.
   look: ['Pods {ns} app=rook-ceph-mds']
   run: ['# if someone took the filesystem down and that work is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} joinable true']
   seen: 'failed to upgrade MDS cluster for filesystem "myfs": failed to get mds id from rank 0: failed to get mds gid from rank 0'
@@ -5628,8 +5633,8 @@ messages:
   means: 'the Job was made from an example of an older release, and does not mount the Secret rook-ceph-mon as this image of Rook expects it'
   cure: 'Take osd-purge.yaml from the release of Rook that runs, enter the OSDs there, and create the Job anew.'
   run:
-  - 'kubectl -n {ns} delete job rook-ceph-purge-osd'
-  - 'curl -fsSLO https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/osd-purge.yaml'
+  - '# if the Job is rook-ceph-purge-osd: kubectl -n {ns} delete job rook-ceph-purge-osd'
+  - 'curl -fsSL -o osd-purge-{rook}.yaml https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/osd-purge.yaml'
   seen: 'failed to read ceph secret file from "/var/lib/rook-ceph-mon/secret.keyring": open /var/lib/rook-ceph-mon/secret.keyring: no such file or directory'
   source: https://github.com/rook/rook/blob/release-1.20/cmd/rook/ceph/osd.go
 - says: 'failed to parse "{net}" network selector "{selector}"'
@@ -5751,13 +5756,13 @@ messages:
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/osd.go
 - says: 'osd {id} is not assigned to a node, cannot detect topology affinity'
   means: 'the pod of osd.{id} waits for a node, so Rook cannot see in which zone it belongs'
-  cure: 'See in the events of the pod what it lacks, mostly a volume that only another zone can reach, or free memory. Rook fills the zone in at its next turn.'
+  cure: 'Give the pod a node: bring one back or add one in the zone that can reach its volume, or free memory there. Rook fills the zone in at its next turn.'
   look: ['Pods {ns} ceph-osd-id={id}']
   seen: 'failed to get topology affinity for osd 3. osd 3 is not assigned to a node, cannot detect topology affinity'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/osd.go
 - says: 'node selector not found on deployment for osd with pvc "{pvc}"'
   means: 'neither an OSD nor a pod that prepares one runs on the claim {pvc}, so Rook does not know its node'
-  cure: 'Restart the operator; it runs the Job rook-ceph-osd-prepare for this claim again. If that pod stays pending, its events tell why.'
+  cure: Restart the operator; it runs the Job rook-ceph-osd-prepare for this claim again. If that pod stays Pending, get the claim bound, make room on a node that can reach its volume, or loosen preparePlacement or placement of its device set in the CephCluster.
   look: ['Pods {ns} ceph.rook.io/pvc={pvc}']
   run: ['kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
   seen: 'failed to get crushHostname of non-portable PVC "set1-data-0q9fjw": node selector not found on deployment for osd with pvc "set1-data-0q9fjw"'
@@ -5861,7 +5866,7 @@ messages:
   lasts: true
   means: 'it is the second CephFilesystem, and this release of Rook makes only one unless it is told otherwise'
   cure: 'Set ROOK_ALLOW_MULTIPLE_FILESYSTEMS to true in the Deployment of the operator: Ceph before Pacific calls several filesystems experimental. Or use the filesystem that is there, and delete the CephFilesystem that was never made.'
-  run: ['kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_ALLOW_MULTIPLE_FILESYSTEMS=true']
+  run: ['# if you want a second filesystem, although Ceph before Pacific calls that experimental: kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_ALLOW_MULTIPLE_FILESYSTEMS=true']
   seen: 'failed to create file system projects: Cannot create multiple filesystems. Enable ROOK_ALLOW_MULTIPLE_FILESYSTEMS env variable to create more than one'
   source: https://github.com/rook/rook/issues/2902
 - says: 'partition and ceph version is too old, you need at least ceph "{release}'
@@ -5906,7 +5911,7 @@ messages:
   releases: 'rook >=1.20'
   means: 'the user rgw-admin-ops-user was made by Rook before 1.20, and has no right to manage accounts'
   cure: 'Give the user the missing right once with radosgw-admin, as below; its keys stay. The account is then made by itself.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin caps add --uid=rgw-admin-ops-user --caps="accounts=*"']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin caps add --uid=rgw-admin-ops-user --caps="accounts=*" --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} > /dev/null']
   seen: 'failed to reconcile CephObjectStoreAccount "rook-ceph/team". failed to check if account exists: AccessDenied tx00000 my-store'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/admin.go
 - says: 'lsblk: {device}: not a block device'
@@ -5916,13 +5921,14 @@ messages:
   means: 'the disk of this OSD got another name when the node restarted, and this release of Rook gives up when the old name {device} is gone'
   cure: 'Delete the Deployment of this OSD and restart the operator: it makes the Deployment anew with the present name of the disk. Rook 1.14.8 and later find the disk by its content. The data is whole: purge and wipe nothing.'
   run:
-  - 'kubectl -n {ns} delete deployment rook-ceph-osd-{osd}'
-  - 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
+  - 'lsblk -f  # on {node}'
+  - '# if the disk is there under another name: kubectl -n {ns} delete deployment rook-ceph-osd-{osd}'
+  - '# then: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
   seen: 'stderr: lsblk: /dev/sdb: not a block device'
   source: https://github.com/rook/rook/issues/13564
 - says: 'insufficient standby MDS daemons available'
   means: 'a filesystem wants a spare MDS and has none: its pod does not run, or activeStandby is false and Rook before 1.19.5 lets Ceph wait for one all the same'
-  cure: 'See why the pod of the second MDS does not run. If activeStandby: false of the CephFilesystem is meant, upgrade Rook to 1.19.5 or later, or set standby_count_wanted of the filesystem to 0. The files can be reached all the time.'
+  cure: 'If the second MDS is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise its memory limit. If activeStandby: false is meant, upgrade Rook to 1.19.5 or later, or set standby_count_wanted of the filesystem to 0. The files can be reached all the time.'
   look: ['Pods {ns} app=rook-ceph-mds', 'CephFilesystem/{filesystem} spec.metadataServer.activeStandby']
   run: ['# if no spare MDS is wanted: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} standby_count_wanted 0']
   seen: 'HEALTH_WARN insufficient standby MDS daemons available'
@@ -5972,7 +5978,7 @@ messages:
 - says: 'deployment for the last migrated OSD with ID - {id} is not found'
   lasts: true
   means: 'osd.{id} was taken apart for its migration and has not come back, and until then Rook migrates no other OSD'
-  cure: 'See in the log of the prepare job of its node or claim why the disk was not set up again, and mend that. Its data is on the other OSDs meanwhile, so remove none of them. Rook goes on once osd.{id} runs.'
+  cure: 'Get the prepare job of its node or claim to finish: make room for a Pending pod, free a disk that is busy, or replace one with I/O errors; its log names any other reason. Its data is on the other OSDs meanwhile, so remove none of them. Rook goes on once osd.{id} runs.'
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'op-osd: deployment for the last migrated OSD with ID - 3 is not found.'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/migrate.go
@@ -6041,7 +6047,7 @@ messages:
 - says: 'previously migrated OSD is not recreated yet, deferring migration'
   lasts: true
   means: 'the OSD that was migrated last has not come back, and until then Rook migrates no other one'
-  cure: 'See in the log of the prepare jobs why its disk was not set up again, and mend that. Its data is on the other OSDs meanwhile, so remove none of them. Rook then goes on by itself.'
+  cure: 'Get the prepare job of its node or claim to finish: make room for a Pending pod, free a disk that is busy, or replace one with I/O errors; its log names any other reason. Its data is on the other OSDs meanwhile, so remove none of them. Rook then goes on by itself.'
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'op-osd: previously migrated OSD is not recreated yet, deferring migration of the next OSD'
   source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/cluster/osd/osd.go
@@ -6343,7 +6349,7 @@ messages:
 - says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.OSD_DOWN']
   means: 'an OSD is down, so its PGs lack a copy, and spec.upgradeOSDRequiresHealthyPGs lets no OSD be updated before'
-  cure: 'Bring the OSD back that ceph health detail names: see the log of its pod and the state of its node. If its disk is broken, remove the OSD, and let Ceph copy the data.'
+  cure: 'Bring the OSD that is down back: start or uncordon its node; after OOMKilled raise the memory limit in spec.resources.osd of the CephCluster; attach a missing disk again. If its disk is broken, let Ceph copy the data, and remove the OSD once all PGs are active+clean without it.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
@@ -6390,7 +6396,7 @@ messages:
 - says: 'failed to create subvolume group "{group}" in filesystem "{fs}"'
   if: ['Ceph health.checks.MDS_ALL_DOWN']
   means: 'no MDS serves the filesystem {fs}, so no folder can be made in it'
-  cure: 'Get the pods rook-ceph-mds-{fs} to run: see their events and logs. The group is then made by itself.'
+  cure: 'Get the pods rook-ceph-mds-{fs} to run. If a pod is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise the memory limit in spec.metadataServer.resources. The group is then made by itself.'
   look: ['Pods {ns} app=rook-ceph-mds,rook_file_system={fs}']
   seen: 'failed to create or update ceph filesystem subvolume group "csi": failed to create subvolume group "csi" in filesystem "myfs". : exit status 110'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/subvolumegroup.go
@@ -6404,7 +6410,7 @@ messages:
 - says: 'failed to create subvolume group "{group}" in filesystem "{fs}"'
   if: ['Ceph no mgrmap.available']
   means: 'no manager is active, and the groups of {fs} are made by a module of the manager'
-  cure: 'Get a pod rook-ceph-mgr to run: see its events and the log of its last run. The group is then made by itself.'
+  cure: Get a mgr to run. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The group is then made by itself.
   look: ['Pods {ns} app=rook-ceph-mgr']
   seen: 'failed to create or update ceph filesystem subvolume group "csi": failed to create subvolume group "csi" in filesystem "myfs". : exit status 110'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/subvolumegroup.go
@@ -6505,7 +6511,7 @@ messages:
 - says: 'no pods found with selector "rook-ceph-mgr"'
   if: ['CephCluster spec.network.provider = multus']
   means: 'with Multus the operator runs its rbd and radosgw-admin commands in the manager pod, and there is none'
-  cure: 'Get a pod rook-ceph-mgr to run; the events of its Deployment say what is missing. Everything else then goes on by itself.'
+  cure: Get a pod rook-ceph-mgr to run. If its Deployment makes none, lift the quota, policy or webhook that its events name. If the pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if it gets no interface, correct the NetworkAttachmentDefinition. Everything else then goes on by itself.
   look: ['Pods {ns} app=rook-ceph-mgr']
   seen: 'failed to create object pools: failed to run radosgw-admin: no pods found with selector "rook-ceph-mgr"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/util/exec/exec_pod.go
@@ -6578,7 +6584,7 @@ messages:
   lasts: true
   means: 'the password of {user} was wrong too often, and Ceph locked this account of the dashboard'
   cure: 'Let the account in again with the command below. The password that Rook set for admin stands in the Secret rook-ceph-dashboard-password. If it happens again, a program still logs in with an old password.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard ac-user-enable {user}']
+  run: ['# if the wrong passwords came from your own people or programs: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard ac-user-enable {user}']
   seen: 'Maximum number of unsuccessful log-in attempts (10) reached for username "admin" so the account was blocked. An administrator will need to re-enable the account'
   source: https://github.com/rook/rook/issues/13829
 - says: 'skipping reconcile since ceph health is {...}failed to get status'
@@ -6627,7 +6633,7 @@ messages:
   if: ['Ceph no osdmap.num_up_osds']
   lasts: true
   means: 'no OSD is up, so the command rbd hangs'
-  cure: 'Get the OSDs to run first: see the logs of the prepare jobs and of the OSD pods. The operator then goes on by itself.'
+  cure: If no OSD was made yet, select empty disks in spec.storage of the CephCluster and restart the operator; the prepare jobs log why they skip a disk. If OSDs are down, bring back their nodes or disks, or raise spec.resources.osd after OOMKilled. The operator then goes on by itself.
   look: ['Pods {ns} app=rook-ceph-osd', 'Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'exec timeout waiting for process rbd to return. Sending interrupt signal to the process'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/util/exec/exec.go
@@ -6705,7 +6711,7 @@ messages:
   means: 'OSDs are down, and the flag norecover that someone set keeps Ceph from copying their data, so Rook lets no other node be drained'
   cure: 'Bring the OSDs back, and take the flag back with ceph osd unset norecover. The next drain succeeds once all PGs are active+clean.'
   look: ['Pods {ns} app=rook-ceph-osd']
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover']
+  run: ['# when the OSDs are back, or are lost for good: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover']
   seen: 'OSD(s) [3 4] are down and PGs are not clean. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:48}]"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - says: 'OSD(s) {...} are down and PGs are not clean'
@@ -6714,7 +6720,7 @@ messages:
   means: 'OSDs are down, and the flag nobackfill that someone set keeps Ceph from copying their data, so Rook lets no other node be drained'
   cure: 'Bring the OSDs back, and take the flag back with ceph osd unset nobackfill. The next drain succeeds once all PGs are active+clean.'
   look: ['Pods {ns} app=rook-ceph-osd']
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill']
+  run: ['# when the OSDs are back, or are lost for good: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill']
   seen: 'OSD(s) [3 4] are down and PGs are not clean. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:48}]"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - says: 'OSD(s) {...} are down and PGs are not clean'
@@ -6800,7 +6806,7 @@ messages:
   cure: 'Add the pull secret to imagePullSecrets of the ServiceAccount rook-ceph-default and of all others that begin with rook-; with Helm set imagePullSecrets in the values of both charts. The Secret must lie in the same namespace. Then delete the waiting pods.'
   run:
   - '# with the pull secret, and likewise for the other accounts of Rook: kubectl -n {ns} patch serviceaccount rook-ceph-default --type json -p ''[{"op":"add","path":"/imagePullSecrets","value":[{"name":"<secret>"}]}]'''
-  - '# afterwards: kubectl -n {object_ns} delete pod {object}'
+  - '# afterwards: kubectl -n {object_ns} delete pod {pod}'
   seen: 'Failed to pull image "registry.example.com/ceph:v19": pull access denied, repository does not exist or may require authorization'
   source: https://github.com/rook/rook/blob/release-1.20/Documentation/Getting-Started/Prerequisites/authenticated-registry.md
 - says: 'pull access denied'
@@ -6812,7 +6818,7 @@ messages:
   cure: 'Add the pull secret to imagePullSecrets of the ServiceAccount default and of all others that begin with rook-; with Helm set imagePullSecrets in the values of both charts. The Secret must lie in the same namespace. Then delete the waiting pods.'
   run:
   - '# with the pull secret, and likewise for the accounts of Rook: kubectl -n {ns} patch serviceaccount default --type json -p ''[{"op":"add","path":"/imagePullSecrets","value":[{"name":"<secret>"}]}]'''
-  - '# afterwards: kubectl -n {object_ns} delete pod {object}'
+  - '# afterwards: kubectl -n {object_ns} delete pod {pod}'
   seen: 'Failed to pull image "registry.example.com/ceph:v19": pull access denied, repository does not exist or may require authorization'
   source: https://github.com/rook/rook/issues/12786
 - says: 'unauthorized: authentication required'
@@ -6824,7 +6830,7 @@ messages:
   cure: 'Add the pull secret to imagePullSecrets of the ServiceAccount rook-ceph-default and of all others that begin with rook-; with Helm set imagePullSecrets in the values of both charts. The Secret must lie in the same namespace. Then delete the waiting pods.'
   run:
   - '# with the pull secret, and likewise for the other accounts of Rook: kubectl -n {ns} patch serviceaccount rook-ceph-default --type json -p ''[{"op":"add","path":"/imagePullSecrets","value":[{"name":"<secret>"}]}]'''
-  - '# afterwards: kubectl -n {object_ns} delete pod {object}'
+  - '# afterwards: kubectl -n {object_ns} delete pod {pod}'
   seen: 'Failed to pull image "registry.example.com/ceph:v19": unauthorized: authentication required'
   source: https://github.com/rook/rook/blob/release-1.20/Documentation/Getting-Started/Prerequisites/authenticated-registry.md
 - says: 'unauthorized: authentication required'
@@ -6836,7 +6842,7 @@ messages:
   cure: 'Add the pull secret to imagePullSecrets of the ServiceAccount default and of all others that begin with rook-; with Helm set imagePullSecrets in the values of both charts. The Secret must lie in the same namespace. Then delete the waiting pods.'
   run:
   - '# with the pull secret, and likewise for the accounts of Rook: kubectl -n {ns} patch serviceaccount default --type json -p ''[{"op":"add","path":"/imagePullSecrets","value":[{"name":"<secret>"}]}]'''
-  - '# afterwards: kubectl -n {object_ns} delete pod {object}'
+  - '# afterwards: kubectl -n {object_ns} delete pod {pod}'
   seen: 'Failed to pull image "registry.example.com/ceph:v19": unauthorized: authentication required'
   source: https://github.com/rook/rook/issues/12786
 - says: 'no basic auth credentials'
@@ -6848,7 +6854,7 @@ messages:
   cure: 'Add the pull secret to imagePullSecrets of the ServiceAccount rook-ceph-default and of all others that begin with rook-; with Helm set imagePullSecrets in the values of both charts. The Secret must lie in the same namespace. Then delete the waiting pods.'
   run:
   - '# with the pull secret, and likewise for the other accounts of Rook: kubectl -n {ns} patch serviceaccount rook-ceph-default --type json -p ''[{"op":"add","path":"/imagePullSecrets","value":[{"name":"<secret>"}]}]'''
-  - '# afterwards: kubectl -n {object_ns} delete pod {object}'
+  - '# afterwards: kubectl -n {object_ns} delete pod {pod}'
   seen: 'Failed to pull image "registry.example.com/ceph:v19": no basic auth credentials'
   source: https://github.com/rook/rook/blob/release-1.20/Documentation/Getting-Started/Prerequisites/authenticated-registry.md
 - says: 'no basic auth credentials'
@@ -6860,7 +6866,7 @@ messages:
   cure: 'Add the pull secret to imagePullSecrets of the ServiceAccount default and of all others that begin with rook-; with Helm set imagePullSecrets in the values of both charts. The Secret must lie in the same namespace. Then delete the waiting pods.'
   run:
   - '# with the pull secret, and likewise for the accounts of Rook: kubectl -n {ns} patch serviceaccount default --type json -p ''[{"op":"add","path":"/imagePullSecrets","value":[{"name":"<secret>"}]}]'''
-  - '# afterwards: kubectl -n {object_ns} delete pod {object}'
+  - '# afterwards: kubectl -n {object_ns} delete pod {pod}'
   seen: 'Failed to pull image "registry.example.com/ceph:v19": no basic auth credentials'
   source: https://github.com/rook/rook/issues/12786
 - says: 'mon quorum status failed'
@@ -6937,7 +6943,7 @@ messages:
   lasts: true
   means: 'someone removed all keys of the user {user} in the object store, and the CephObjectStoreUser names none'
   cure: 'Make a key with the command below; the operator then writes it to the Secret of the user. The buckets of {user} stay.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin key create --uid={user} --key-type=s3 --gen-access-key --gen-secret']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin key create --uid={user} --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} --key-type=s3 --gen-access-key --gen-secret > /dev/null']
   seen: 'failed to create/update object store user "app": no keys set for user "app"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user/controller.go
 - says: 'unable to get active mgr'
@@ -6946,7 +6952,7 @@ messages:
   means: 'the helper beside the manager does not learn which manager is active, so the Services of dashboard and metrics may lead to the wrong one or to none'
   cure: 'Let the monitors answer first: see whether more than half of them run. Then delete this manager pod if the message goes on.'
   look: ['Pods {ns} app=rook-ceph-mon']
-  run: ['# if the monitors answer and the message goes on: kubectl -n {object_ns} delete pod {object}']
+  run: ['# if the monitors answer and the message goes on: kubectl -n {object_ns} delete pod {pod}']
   seen: 'failed to reconcile services. unable to get active mgr: failed to get mgr stat: exit status 1'
   source: https://github.com/rook/rook/blob/release-1.20/cmd/rook/ceph/mgr.go
 - says: 'you may need to use the rook-config-override ConfigMap. output: {...}timed out'
@@ -6976,7 +6982,7 @@ messages:
   if: ['Ceph no osdmap.num_up_osds']
   lasts: true
   means: 'no OSD is up, so the new pool {pool} cannot hold anything yet'
-  cure: 'Get the OSDs to run first: see the logs of the prepare jobs and of the OSD pods. The operator then goes on by itself.'
+  cure: If no OSD was made yet, select empty disks in spec.storage of the CephCluster and restart the operator; the prepare jobs log why they skip a disk. If OSDs are down, bring back their nodes or disks, or raise spec.resources.osd after OOMKilled. The operator then goes on by itself.
   look: ['Pods {ns} app=rook-ceph-osd', 'Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'failed to configure pool "replicapool": failed to initialize pool "replicapool" for RBD use. : signal: interrupt'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/controller.go
@@ -7019,6 +7025,7 @@ messages:
   run:
   - 'kubectl -n {operator_ns} scale deploy/rook-ceph-operator --replicas=0'
   - '# if any data is still wanted: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cleanupPolicy":{"confirmation":""}}}'''
+  - '# only if nothing is wanted, as the deletion then goes on and wipes the disks: kubectl -n {operator_ns} scale deploy/rook-ceph-operator --replicas=1'
   seen: 'waiting for csi volume attachments in cluster "rook-ceph" to be cleaned up'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/controller.go
 - says: 'found but skipping reconcile since ceph health is'
@@ -7046,7 +7053,7 @@ messages:
   means: 'it wants to fence a node that is tainted as out of service, and this release expects every PersistentVolume to be one of CSI, which those of NFS or local disks are not'
   cure: 'Upgrade Rook to 1.12.1 or later. Until then take the taint node.kubernetes.io/out-of-service off the node once its pods run elsewhere, or set ROOK_WATCH_FOR_NODE_FAILURE to false; the operator then runs at once. Volumes and data are not touched.'
   run:
-  - 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_WATCH_FOR_NODE_FAILURE":"false"}}'''
+  - '# until the upgrade, if Rook need not fence lost nodes: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_WATCH_FOR_NODE_FAILURE":"false"}}'''
   - '# on Rook 1.12, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.1'
   seen: 'github.com/rook/rook/pkg/operator/ceph/cluster.listRBDPV(0xc001ce2000, {0xc001ba6340, 0x1, 0x0?})'
   source: https://github.com/rook/rook/issues/12558
@@ -7622,7 +7629,7 @@ messages:
   lasts: true
   means: 'the CSI drivers are switched off by ROOK_CSI_DISABLE_DRIVER, and this release then never makes the ConfigMap rook-ceph-csi-config that it waits for before the monitors'
   cure: 'Set ROOK_CSI_DISABLE_DRIVER to "false" in the ConfigMap rook-ceph-operator-config, at least until the cluster stands, or upgrade Rook to 1.14.3 or later. The operator then goes on by itself.'
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_DISABLE_DRIVER":"false"}}''']
+  run: ['# unless you upgrade, and only if no ceph-csi of your own runs under the same driver names: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_DISABLE_DRIVER":"false"}}''']
   seen: 'failed to save mons: failed to update csi cluster config: waiting for CSI config map to be created: configmaps "rook-ceph-csi-config" not found'
   source: https://github.com/rook/rook/issues/14123
 - says: 'failed to fetch current csi config map: configmaps "rook-ceph-csi-config" not found'
@@ -8132,8 +8139,9 @@ messages:
   means: 'the disk of this OSD got another name when the node restarted, and this release of Rook gives up when the old name {device} is gone'
   cure: 'Delete the Deployment of this OSD and restart the operator: it makes the Deployment anew with the present name of the disk. Rook 1.13.10 and later find the disk by its content. The data is whole: purge and wipe nothing.'
   run:
-  - 'kubectl -n {ns} delete deployment rook-ceph-osd-{osd}'
-  - 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
+  - 'lsblk -f  # on {node}'
+  - '# if the disk is there under another name: kubectl -n {ns} delete deployment rook-ceph-osd-{osd}'
+  - '# then: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
   seen: 'stderr: lsblk: /dev/sdb: not a block device'
   source: https://github.com/rook/rook/pull/14374
 - says: 'failed to unmarshal cephfs mds output. <nil>'
@@ -8183,7 +8191,7 @@ messages:
   means: 'this release of Rook wrongly sees at each check that mon {mon} changed between a folder of the node and a volume, and replaces one monitor after the other without end'
   cure: 'Stop the replacing at once: set spec.healthCheck.daemonHealth.mon.disabled of the CephCluster to true. Then upgrade Rook to 1.12.10 or later and set it back.'
   run:
-  - 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"disabled":true}}}}}'''
+  - '# at once, though no lost monitor is replaced from then on: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"disabled":true}}}}}'''
   - '# on Rook 1.12, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.10'
   - '# after the upgrade: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"disabled":false}}}}}'''
   seen: 'I | op-mon: fail over mon "f" due to change in mon path'
@@ -8319,7 +8327,7 @@ messages:
   releases: 'rook <1.13'
   means: 'the operator runs in the network of its node, where another program has port 9443, which its webhook needs'
   cure: 'Set the variable ROOK_DISABLE_ADMISSION_CONTROLLER of the Deployment rook-ceph-operator to "true" (in the chart disableAdmissionController), or let the operator run on another node or without host network. Since Rook 1.13 there is no webhook.'
-  run: ['kubectl -n {operator_ns} set env deploy/rook-ceph-operator ROOK_DISABLE_ADMISSION_CONTROLLER=true']
+  run: ['# if you can do without the checks of the webhook: kubectl -n {operator_ns} set env deploy/rook-ceph-operator ROOK_DISABLE_ADMISSION_CONTROLLER=true']
   seen: 'failed to run operator: gave up to run the operator manager: failed to run the controller-runtime manager: listen tcp :9443: bind: address already in use'
   source: https://github.com/rook/rook/commit/94f0c0dc2
 - says: 'secrets "csi-rbd-{kind}" not found'
@@ -8741,8 +8749,8 @@ messages:
   cure: 'Name whole empty disks in spec.storage of the CephCluster, or take metadataDevice out of its config. Then delete the prepare jobs and restart the operator.'
   run:
   - 'kubectl -n {ns} edit cephcluster {cluster}'
-  - 'kubectl -n {ns} delete jobs -l app=rook-ceph-osd-prepare'
-  - 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
+  - '# then, when no prepare job of another node still runs: kubectl -n {ns} delete jobs -l app=rook-ceph-osd-prepare'
+  - '# then: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
   seen: 'failed to configure devices: failed to initialize osd: failed to create enough required devices, required: [], actual: []'
   source: https://github.com/rook/rook/issues/10747
 - says: 'failed to load config data from "rook-config-override": key-value delimiter not found'
@@ -8836,7 +8844,7 @@ messages:
   source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/status.go
 - says: 'max retries exceeded, last err: mds {mds} not found in fsmap'
   means: 'the updated MDS {mds} has not reported to the monitors, and no other MDS stands by'
-  cure: 'See why the pod of the MDS {mds} does not run or does not reach the monitors, and mend that; the operator then goes on. Afterwards keep a second MDS ready with spec.metadataServer.activeStandby of the CephFilesystem.'
+  cure: 'Get the MDS {mds} to run. If a pod is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise the memory limit in spec.metadataServer.resources. If it runs, open ports 3300 and 6789 to the monitors. The operator then goes on. Afterwards keep a second MDS ready with spec.metadataServer.activeStandby.'
   look: ['Pods {ns} app=rook-ceph-mds']
   run: ['# when the MDS runs again: kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"activeStandby":true}}}''']
   seen: 'failed to check if rook-ceph-mds-media-a was ok to continue: max retries exceeded, last err: mds media-a not found in fsmap, this likely means mdss are transitioning between active and standby states'
@@ -9068,7 +9076,7 @@ messages:
   lasts: true
   means: 'the user of the object store that the operator works with has no access key any more'
   cure: 'Give it a new one with "radosgw-admin key create"; the operator finds it at its next run.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin key create --uid=rgw-admin-ops-user --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} --key-type=s3 --gen-access-key --gen-secret']
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin key create --uid=rgw-admin-ops-user --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} --key-type=s3 --gen-access-key --gen-secret > /dev/null']
   seen: 'failed to create object user "rgw-admin-ops-user". error code 2 for object store "my-store": AccessKey and SecretKey are missing'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user.go
 - says: 'No other zone in realm "{realm}" can commit to the period or pull the realm until'
@@ -9351,7 +9359,7 @@ messages:
   lasts: true
   means: 'the volume group under this OSD cannot be switched on: its disk is missing on the node, or a part of it is'
   cure: 'See with "pvs" and "vgs" on the node whether the disk is there and whole, and bring it back. Never make the volume group anew: that would lose the OSD. Delete the pod of the OSD afterwards, so that it starts again.'
-  run: ['# when the disk is back: kubectl -n {object_ns} delete pod {object}', 'pvs; vgs; lvs  # on {node}']
+  run: ['# when the disk is back: kubectl -n {object_ns} delete pod {pod}', 'pvs; vgs; lvs  # on {node}']
   seen: 'failed to activate volume group for lv "/dev/ceph-data/osd0". output:   Volume group "ceph-data" not found: exit status 5'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
 - says: 'cannot start 3 mons on {nodes} node(s) when allowMultiplePerNode is false'
@@ -9456,7 +9464,7 @@ messages:
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/cluster_info.go
 - says: 'mon {mon} NOT found in ceph mon map, failover'
   means: 'Rook has monitor {mon} in its list, but the monitors themselves do not know it, mostly because somebody removed it by hand or restored an older monmap'
-  cure: 'Rook starts a new monitor instead by itself. If this line still comes after an hour, see why the new monitor does not start.'
+  cure: Rook starts a new monitor instead by itself. If this line still comes after an hour and the new pod is Pending, add or uncordon a node, or loosen spec.placement.mon of the CephCluster. If the pod runs but does not join, open ports 3300 and 6789 between the nodes.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'W | op-mon: mon c NOT found in ceph mon map, failover'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
@@ -9624,7 +9632,7 @@ messages:
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/topology/topology.go
 - says: 'node name not found on the osd pod "{pod}"'
   means: 'the pod {pod} of this OSD has no node yet, so Rook does not know to which host the OSD belongs'
-  cure: 'See in the events of the pod why it stays Pending: no node with room for it, a taint, or a volume that is not bound. Rook goes on when it runs.'
+  cure: 'Give the pod a node: make room on one or lower the requests of the OSD, add a toleration for the taint to its placement in the CephCluster, or get its claim bound. Rook goes on when it runs.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'failed to get crushHostname of non-portable PVC "set1-data-0abcde": node name not found on the osd pod "rook-ceph-osd-prepare-set1-data-0abcde-x7k2p"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/osd.go
@@ -10052,7 +10060,7 @@ messages:
   lasts: true
   means: 'somebody, or a tool such as Argo CD or Flux, has deleted the CephBlockPool {pool}, and Rook keeps it as long as images are in it'
   cure: 'Delete no image: they are volumes in use. A deletion cannot be taken back, so bring the resource back: the krew plugin rook-ceph does it with restore-deleted. By hand: save the CephBlockPool, scale the operator to 0, remove the finalizer from the resource so that it goes, create it again from the saved copy, and scale the operator back to 1. The pool in Ceph stays as it is.'
-  run: ['kubectl rook-ceph --operator-namespace {operator_ns} -n {ns} restore-deleted cephblockpools {pool}']
+  run: ['# if the pool shall stay, with the plugin rook-ceph (it stops the operator and removes the finalizer): kubectl rook-ceph --operator-namespace {operator_ns} -n {ns} restore-deleted cephblockpools {pool}']
   seen: 'ceph-block-pool-controller: failed to reconcile. failed to delete pool "replicapool". : failed to delete pool "replicapool": failed to check if pool "replicapool" has rbd images: pool "replicapool" contains images/snapshosts'
   source: https://github.com/rook/rook/issues/9937
 - says: 'failed to get latest cephx key for OSD. continuing OSD startup using on-disk key'
@@ -10062,7 +10070,7 @@ messages:
   releases: 'rook >=1.19.0, rook <1.19.2'
   means: 'the monitors did not answer when the pod of the OSD started, and this release of Rook then empties the keyring of the OSD'
   cure: 'Delete the pod of this OSD now that the monitors answer: it then fetches its key again. Rook 1.19.2 and later keep the old key. The data is whole.'
-  run: ['kubectl -n {ns} delete pod {object}']
+  run: ['kubectl -n {ns} delete pod {pod}']
   seen: 'failed to get latest cephx key for OSD. continuing OSD startup using on-disk key'
   source: https://github.com/rook/rook/pull/17052
 - says: 'failed to get latest cephx key for OSD. continuing OSD startup using on-disk key'
@@ -10072,7 +10080,7 @@ messages:
   releases: 'rook >=1.18.5, rook <1.18.10'
   means: 'the monitors did not answer when the pod of the OSD started, and this release of Rook then empties the keyring of the OSD'
   cure: 'Delete the pod of this OSD now that the monitors answer: it then fetches its key again. Rook 1.18.10, 1.19.2 and later keep the old key. The data is whole.'
-  run: ['kubectl -n {ns} delete pod {object}']
+  run: ['kubectl -n {ns} delete pod {pod}']
   seen: 'failed to get latest cephx key for OSD. continuing OSD startup using on-disk key'
   source: https://github.com/rook/rook/pull/17052
 - says: 'available for clean up in the dataDirHostPath ""'
@@ -10220,7 +10228,7 @@ failures:
   says: ['ceph version job']
   name: image
   means: the version of the new image could not be read
-  cure: 'see why the job rook-ceph-detect-version does not end: image, placement or network'
+  cure: 'get the job rook-ceph-detect-version to end: set spec.cephVersion.image to a Ceph image that can be pulled, correct spec.placement.mon if its pod is Pending, or repair the pod network of its node'
   seen: 'failed the ceph version check: ceph version job returned failure with retcode 127. stdout: . stderr: ceph: command not found'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/version.go
 - step: upgrade
@@ -10463,12 +10471,12 @@ objects:
 - object: Secret rook-ceph-crash-collector-keyring
   made_by: 'the Rook operator, once the mons have quorum'
   needed_by: 'the crash collector pods'
-  cure: 'Nothing by hand: it comes with the first quorum. If it stays away, see why the mons have none.'
+  cure: 'Nothing by hand: it comes with the first quorum. If it stays away, bring the mons to quorum: give Pending ones a node each, and open ports 3300 and 6789 between the nodes.'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/nodedaemon/crash.go
 - object: Secret rook-ceph-exporter-keyring
   made_by: 'the Rook operator, once the mons have quorum'
   needed_by: 'the pods rook-ceph-exporter'
-  cure: 'Nothing by hand: it comes with the first quorum. If it stays away, see why the mons have none.'
+  cure: 'Nothing by hand: it comes with the first quorum. If it stays away, bring the mons to quorum: give Pending ones a node each, and open ports 3300 and 6789 between the nodes.'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/nodedaemon/exporter.go
 - object: 'Secret rook-csi-rbd-*'
   made_by: 'the Rook operator once the mons have quorum, unless spec.csi.skipUserCreation is true; for an external cluster import-external-cluster.sh'
@@ -10508,7 +10516,7 @@ objects:
 - object: 'Secret rook-ceph-object-user-*'
   made_by: 'the Rook operator, for each CephObjectStoreUser'
   needed_by: 'applications that use the object store'
-  cure: 'See the status of the CephObjectStoreUser; the Secret comes in its namespace once the phase is Ready.'
+  cure: 'Bring the CephObjectStoreUser to the phase Ready: correct its spec.store, or get the gateways of that object store to run; its status names any other reason. The Secret then comes in its namespace.'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user/controller.go
 - object: 'Service rook-ceph-mon-*'
   made_by: 'the Rook operator, one per mon, unless the mons use the host network'
@@ -10525,7 +10533,7 @@ objects:
 - object: 'Service rook-ceph-rgw-*'
   made_by: 'the Rook operator, for each CephObjectStore'
   needed_by: 'applications and the operator itself, to reach the object store'
-  cure: 'See the status of the CephObjectStore; the Service comes as soon as Ceph is healthy enough for the operator to work on it.'
+  cure: Bring the mons to quorum and the OSDs up, and correct any field that the status of the CephObjectStore names. The Service comes as soon as Ceph is healthy enough for the operator to work on it.
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw.go
 - object: ServiceAccount rook-ceph-system
   made_by: 'common.yaml or the Rook charts'
@@ -10585,15 +10593,15 @@ objects:
   made_by: 'crds.yaml, or the chart rook-ceph with crds.enabled'
   needed_by: 'the Rook operator, which does not start without any one of them'
   cure: 'Apply crds.yaml of the Rook release that runs. If CRDs were deleted together with their objects, first read "Restoring CRDs After Deletion" in the disaster recovery guide.'
-  run: ['kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml']
+  run: ['# if the CRDs were never there, or as a step of "Restoring CRDs After Deletion": kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml']
   source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/crds.yaml
 - object: 'CustomResourceDefinition *.csi.ceph.io'
   made_by: 'csi-operator.yaml, or the chart rook-ceph with its subchart'
   needed_by: 'the Rook operator since 1.18 and the ceph-csi-operator'
   cure: 'Apply csi-operator.yaml of the Rook release that runs, then restart the Rook operator.'
   run:
-  - 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -'
-  - 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
+  - '# without Helm: curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -'
+  - '# when the CRDs are there: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
   source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/csi-operator.yaml
 - object: 'CustomResourceDefinition *.objectbucket.io'
   made_by: 'crds.yaml, or the chart rook-ceph'
@@ -11158,7 +11166,7 @@ faults:
   means: 'when the operator replaces the monitor that is down, it removes a healthy one as well, which can cost the quorum'
   cure: 'Upgrade Rook to 1.15.4 or later before it comes to that, ten minutes after the monitor went down. Or set spec.healthCheck.daemonHealth.mon.disabled of the CephCluster to true until the upgrade, and bring the monitor back.'
   run:
-  - 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"disabled":true}}}}}'''
+  - '# at once, unless you upgrade now (no lost monitor is replaced from then on): kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"disabled":true}}}}}'''
   - '# on Rook 1.15, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.4'
   - '# after the upgrade: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"disabled":false}}}}}'''
   source: https://github.com/rook/rook/pull/14805
@@ -11302,7 +11310,7 @@ faults:
   explains: [CSI009]
   means: the CSI drivers know no monitors of the external cluster, as Rook before 1.17 makes no CephConnection and no ClientProfile for it when the CSI operator is on
   cure: 'Upgrade Rook to 1.17, or set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config until then: Rook runs the drivers itself again.'
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''']
+  run: ['# unless you upgrade, and if neither ceph-fuse nor rbd-nbd is in use (all CSI pods are replaced): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''']
   source: https://github.com/rook/rook/pull/15529
 normal:
 - 'skipping device "{device}" because it contains a filesystem "vfat"'

@@ -27,15 +27,18 @@ pub(super) fn around(facts: &Facts<'_>, finding: &Finding) -> Words {
 /// The same, and the volume, pool or network that these words about the finding mean.
 pub(super) fn meant(facts: &Facts<'_>, finding: &Finding, said: &Evidence) -> Words {
     let mut words = around(facts, finding);
-    let said = format!("{} {}", said.from, said.excerpt);
+    let text = format!("{} {}", said.from, said.excerpt);
     for (word, names) in candidates(facts, finding) {
-        let Some(name) = choose(names, &said) else { continue };
+        let Some(name) = choose(names, &text) else { continue };
         match name.split_once('/') {
             Some((ns, name)) => words.extend([(format!("{word}_ns"), ns.to_owned()), (word.into(), name.to_owned())]),
             None => drop(words.insert(word.to_owned(), name)),
         }
     }
-    words.extend(finding.objects.first().and_then(|object| workload(facts, object)).map(|it| ("workload".into(), it)));
+    if let Some(object) = finding.objects.first() {
+        words.extend(workload(facts, object).map(|name| ("workload".to_owned(), name)));
+        words.extend(pod_name(object, said).map(|name| ("pod".to_owned(), name.to_owned())));
+    }
     words
 }
 
@@ -94,6 +97,16 @@ fn pod<'s>(facts: &Facts<'s>, object: &ObjectRef) -> Option<&'s Pod> {
     facts.at_hand::<Pod>().into_iter().find(|pod| ObjectRef::of::<Pod>(&pod.metadata) == *object)
 }
 
+/// The pod that is broken; of a workload the one that these words are of, and not its operator, which speaks of it too.
+fn pod_name<'n>(object: &'n ObjectRef, said: &'n Evidence) -> Option<&'n str> {
+    let is_its = |name: &&str| name.strip_prefix(&object.name).is_some_and(|rest| rest.starts_with('-'));
+    match object.kind.as_str() {
+        "Pod" => Some(&object.name),
+        "Deployment" | "DaemonSet" | "Job" => said.from.split([' ', '/']).find(is_its),
+        _ => None,
+    }
+}
+
 /// `deployment/web`, as kubectl takes it.
 fn workload(facts: &Facts<'_>, object: &ObjectRef) -> Option<String> {
     let (kind, name) = match object.kind.as_str() {
@@ -106,6 +119,15 @@ fn workload(facts: &Facts<'_>, object: &ObjectRef) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_pod_of_a_workload_is_the_one_that_speaks() {
+        let osd = ObjectRef::new(crate::facts::kinds::DEPLOYMENT, "a", "rook-ceph-osd-1");
+        let said = |from: &str| Evidence { from: from.into(), field: String::new(), at: None, excerpt: String::new() };
+        assert_eq!(pod_name(&osd, &said("log of a/rook-ceph-osd-1-5d-x/osd")), Some("rook-ceph-osd-1-5d-x"));
+        assert_eq!(pod_name(&osd, &said("log of a/rook-ceph-osd-10-5d-x/osd")), None);
+        assert_eq!(pod_name(&osd, &said("log of a/rook-ceph-operator-5d-x/rook-ceph-operator")), None);
+    }
 
     #[test]
     fn of_several_the_words_must_name_one() {

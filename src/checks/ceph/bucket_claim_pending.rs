@@ -1,6 +1,5 @@
 use std::collections::BTreeMap;
 
-use super::or_advice;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::csi::{class_objects, is_young, name_some};
@@ -77,7 +76,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let store = store.and_then(|store| stores.iter().find(|it| it.metadata.name == *store));
         let waiting = Waiting { claim, class, store, said: log.and_then(|(pod, log)| said(claim, pod, log)) };
         let (why, cure) = judged(&waiting, answers.as_deref(), stores);
-        groups.entry((name, why.english())).or_insert_with(|| (why, or_advice(cure), Vec::new())).2.push(waiting);
+        groups.entry((name, why.english())).or_insert_with(|| (why, cure, Vec::new())).2.push(waiting);
     }
     let findings = groups.into_values().filter_map(|(why, cure, group)| finding(&why, cure, &group));
     Ok(Answered::judged(findings.collect()))

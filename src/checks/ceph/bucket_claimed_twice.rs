@@ -2,11 +2,10 @@ use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 
-use super::offered;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::opr::{OPERATOR, older, operator_log};
-use crate::facts::{Facts, Gap, LogLine, Select, kinds};
+use crate::facts::{Facts, Gap, LogLine, Select, kinds, optional};
 use crate::objects::object_bucket::BucketClaim;
 use crate::say;
 
@@ -82,7 +81,7 @@ fn finding(
     ))
     .command(format!("kubectl -n {ns} get obc {name} -o yaml > {name}.backup.yaml"));
     let class = ObjectRef::new(kinds::STORAGE_CLASS, "", &loser.spec.storage_class_name);
-    let policy = offered(facts.whole(kinds::STORAGE_CLASS, "", &class.name))?
+    let policy = optional(facts.whole(kinds::STORAGE_CLASS, "", &class.name))?
         .flatten()
         .and_then(|it| it["reclaimPolicy"].as_str());
     let delete = format!("kubectl -n {ns} delete obc {name}");

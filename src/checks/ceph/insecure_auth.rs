@@ -1,4 +1,4 @@
-use super::{ceph_command, of_codes, or_advice, patch_cluster, raised};
+use super::{ceph_command, of_codes, patch_cluster, raised};
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::checks::csi::{Version, rook_version};
@@ -77,7 +77,7 @@ fn ciphers(facts: &Facts<'_>, cluster: &Cluster, health: &Health) -> Result<Opti
         _ => Remedy::proved(say!("now: restrict the allowed ciphers, as no key of the old type is left")),
     };
     let summary = say!("keys or tickets use the old cipher aes, without any outage: {}", told(&codes));
-    Ok(Some(of_codes(cluster, Severity::Warning, &codes, summary, or_advice(remedy)).detail("aes")))
+    Ok(Some(of_codes(cluster, Severity::Warning, &codes, summary, remedy).detail("aes")))
 }
 
 /// The daemons' keys come first. Rook does it, if it is new enough.
@@ -161,7 +161,7 @@ fn global_id(cluster: &Cluster, health: &Health) -> Option<Finding> {
             .command(ceph_command(cluster, "config set mon auth_allow_insecure_global_id_reclaim false"))
     };
     let summary = say!("clients may reclaim their id in an insecure way: {}", told(&codes));
-    Some(of_codes(cluster, Severity::Warning, &codes, summary, or_advice(remedy)).detail("global-id"))
+    Some(of_codes(cluster, Severity::Warning, &codes, summary, remedy).detail("global-id"))
 }
 
 fn told(codes: &[(&str, &HealthCheck)]) -> Listed {

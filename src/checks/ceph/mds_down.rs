@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::mds_standby::{refused, restart};
 use super::mds_trouble::{NO_STANDBY, Trouble, by_pods, join_unnamed, laggy, raised};
-use super::{ceph_command, mds_absent, mds_unowned, or_advice, toned};
+use super::{ceph_command, mds_absent, mds_unowned, toned};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both, kinds, known};
@@ -158,9 +158,9 @@ fn finding(
     } else {
         let laggy = trouble.laggy.iter().filter_map(|laggy| super::daemons(laggy).next()).filter(|_| !cluster.external);
         let remedy = Remedy::guided(say!("give each rank an MDS that answers, and the filesystem a standby"));
-        or_advice(laggy.fold(remedy, |remedy, (_, mds)| {
+        laggy.fold(remedy, |remedy, (_, mds)| {
             remedy.later("if it hangs, and does not replay its journal", &restart(ns, mds))
-        }))
+        })
     };
     let ranks = map.map(|map| {
         let info: String =

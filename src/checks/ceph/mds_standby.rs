@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::{ceph_command, or_advice, patch_cluster};
+use super::{ceph_command, patch_cluster};
 use crate::check::{Evidence, Finding, Remedy, Text};
 use crate::checks::img::{running, tag};
 use crate::facts::Cluster;
@@ -83,7 +83,7 @@ fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&
     // More MDS pods would wait like these.
     let remedy = Remedy::proved(say!("restart one of these MDS, so that the monitors judge it anew"));
     let first = standbys.iter().take(1).filter(|_| !cluster.external).map(|mds| restart(&cluster.ns, &mds.name));
-    (say!("fs dump does not say why"), or_advice(first.fold(remedy, Remedy::command)))
+    (say!("fs dump does not say why"), first.fold(remedy, Remedy::command))
 }
 
 /// The features of one set that the other lacks.

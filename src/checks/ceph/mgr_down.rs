@@ -1,4 +1,4 @@
-use super::{is_being_made, or_advice};
+use super::is_being_made;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::facts::tables::PodRow;
@@ -90,5 +90,5 @@ fn remedy(cluster: &Cluster, rows: &[PodRow]) -> Remedy {
     };
     let remedy = Remedy::guided(say!("bring a mgr pod up: Ceph then makes it active by itself"));
     let delete = format!("kubectl -n {} delete pod {}", cluster.ns, row.name);
-    if row.status == "Running" { remedy.later("if it hangs", &delete) } else { or_advice(remedy) }
+    if row.status == "Running" { remedy.later("if it hangs", &delete) } else { remedy }
 }

@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use super::{ceph_command, of_codes, or_advice, raised};
+use super::{ceph_command, of_codes, raised};
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::facts::{Cluster, Facts, Gap, both};
@@ -88,7 +88,7 @@ fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, has_standby: bool
     let optional = modules.iter().filter(|name| !ALWAYS_ON.contains(name)).take(3);
     let disables = optional.map(|name| ceph_command(cluster, &format!("mgr module disable {}", quoted(name))));
     let remedy = disables.fold(remedy, |remedy, disable| remedy.later("if nobody needs it", &disable));
-    of_codes(cluster, Severity::Warning, &[(code, check)], summary, or_advice(remedy)).detail(code)
+    of_codes(cluster, Severity::Warning, &[(code, check)], summary, remedy).detail(code)
 }
 
 /// The name in `Module 'balancer' has failed dependency: …`

@@ -2,10 +2,10 @@
 
 use serde_json::Value;
 
-use super::{ceph_command, offered};
+use super::ceph_command;
 use crate::check::{Evidence, Finding, Remedy};
 use crate::checks::opr::{OPERATOR, operator_log};
-use crate::facts::{Cluster, Facts, Gap, Settled, both};
+use crate::facts::{Cluster, Facts, Gap, Settled, both, optional};
 use crate::say;
 
 /// Whether a command ended because of that. Its exit status is an errno, and 34 is ERANGE.
@@ -16,8 +16,8 @@ pub(super) fn is_refused(words: &str) -> bool {
 /// Adds how many placement groups each OSD has with all copies, and how many it may have.
 pub(super) fn with_load(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap> {
     const DEFAULT: u64 = 250;
-    let known = both(offered(facts.pools()), offered(facts.osd_tree()));
-    let ((Some(pools), Some(tree)), settings) = both(known, offered(facts.ceph_settings()))? else {
+    let known = both(optional(facts.pools()), optional(facts.osd_tree()));
+    let ((Some(pools), Some(tree)), settings) = both(known, optional(facts.ceph_settings()))? else {
         return Ok(finding);
     };
     let osds = tree.osds().filter(|osd| osd.reweight > 0.0).count() as u64;

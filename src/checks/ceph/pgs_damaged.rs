@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
 use super::bad_copy::bad_copy;
-use super::{acting, ceph_command, data_command, of_codes, or_advice, pg_of, places, pool_names, pools_of, raised};
+use super::{acting, ceph_command, data_command, of_codes, pg_of, places, pool_names, pools_of, raised};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
 use crate::facts::{Facts, Gap, Settled, Unknown, known};
@@ -170,7 +170,7 @@ fn not_found(
     let missing = listed(down.iter().map(|id| format!("osd.{id}")));
     let summary = if down.is_empty() { summary } else { say!("{}. Down: {}", summary, missing) };
     let places = down.iter().map(|id| Place::daemon("osd", id));
-    Ok(of_codes(cluster, Severity::Critical, &codes, summary, or_advice(remedy)).detail(UNFOUND).at(pools).at(places))
+    Ok(of_codes(cluster, Severity::Critical, &codes, summary, remedy).detail(UNFOUND).at(pools).at(places))
 }
 
 /// Those of the OSDs that somebody has switched off.

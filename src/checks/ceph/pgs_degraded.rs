@@ -1,13 +1,13 @@
 use std::collections::BTreeSet;
 
 use super::pool_unplaceable::room;
-use super::{ceph_command, offered, old_pg_states, pg_of, pg_states, places, pool_names, pools_of, toned, tuned};
+use super::{ceph_command, old_pg_states, pg_of, pg_states, places, pool_names, pools_of, toned, tuned};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::node::maintenance::in_maintenance;
 use crate::checks::opr::restart;
 use crate::checks::osd::{crush_name, names};
-use crate::facts::{Facts, Gap, Settled, both, known};
+use crate::facts::{Facts, Gap, Settled, both, known, optional};
 use crate::objects::ceph::{HealthCheck, OsdTree, PgMap, Pool, Status};
 use crate::say;
 
@@ -79,7 +79,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// All OSDs are up and nothing is copied: the rules of these pools are held against the OSDs that are in.
 fn at_rest(facts: &Facts<'_>, code: &HealthCheck, pools: &[&Pool]) -> Result<Remedy, Gap> {
     let cluster = facts.cluster()?;
-    let (tree, rules) = both(offered(facts.osd_tree()), offered(facts.crush_rules()))?;
+    let (tree, rules) = both(optional(facts.osd_tree()), optional(facts.crush_rules()))?;
     let out = tree.into_iter().flat_map(OsdTree::osds).filter(|osd| osd.reweight == 0.0);
     let out: Vec<i64> = out.map(|osd| osd.id).take(8).collect();
     let copies = |pool: &&Pool| {

@@ -1,7 +1,7 @@
 use std::collections::BTreeMap;
 
 use super::pool_users::users;
-use super::{ceph_command, or_advice, toned};
+use super::{ceph_command, toned};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::{Cluster, Facts, Gap};
@@ -82,7 +82,7 @@ fn finding(
     let (summary, remedy) = match all.as_slice() {
         [] if !sees_all => (
             say!("pool {} has no application, and not all that might use it could be read", pool),
-            or_advice(Remedy::proved(say!("find out who uses the pool before an application is enabled"))),
+            Remedy::proved(say!("find out who uses the pool before an application is enabled")),
         ),
         [(application, by)] => {
             let remedy = Remedy::proved(say!("enable the application {} on pool {}", application, pool))

@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use super::{ceph_command, or_advice, osds_of, raised, toned};
+use super::{ceph_command, osds_of, raised, toned};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::osd::osd_capacity;
@@ -92,7 +92,7 @@ fn no_space(cluster: &Cluster, health: &Health, told: &[Told<'_>]) -> Option<Fin
     let remedy = Remedy::proved(say!("give the OSDs room: delete data, add OSDs, or let the balancer spread it"));
     // The OSDs that are full are where the space is lacking.
     let osds = raised(health, osd_capacity::CODES).into_iter().flat_map(|(_, check)| osds_of(check));
-    Some(finding(cluster, "space", summary, or_advice(remedy), told).at(osds.map(|osd| Place::daemon("osd", osd))))
+    Some(finding(cluster, "space", summary, remedy, told).at(osds.map(|osd| Place::daemon("osd", osd))))
 }
 
 fn bare(cluster: &Cluster, code: &str, check: &HealthCheck) -> Finding {

@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 
 use super::crowded::{buckets, crowded};
 use super::pool_users::users;
-use super::{ceph_command, is_being_made, of_codes, or_advice, raised};
+use super::{ceph_command, is_being_made, of_codes, raised};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::osd::crush_name;
@@ -90,7 +90,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
                 }
             };
             let mut finding = finding.at(places_left(nodes, tree, &room));
-            finding.remedy = or_advice(finding.remedy);
             finding.severity = if is_muted { Severity::Info } else { finding.severity };
             findings.push(finding);
             all_fit = false;

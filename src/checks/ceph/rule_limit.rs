@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::{ceph_command, offered};
+use super::ceph_command;
 use crate::check::{Evidence, Finding, Remedy};
-use crate::facts::{Facts, Gap, both};
+use crate::facts::{Facts, Gap, both, optional};
 use crate::objects::ceph::CrushRule;
 use crate::say;
 use crate::shell::quoted;
@@ -25,7 +25,7 @@ pub(crate) fn explain(facts: &Facts<'_>, error: &str, finding: Finding) -> Resul
     if !is_refused(error) {
         return Ok(finding);
     }
-    let (Some(rules), Some(pools)) = both(offered(facts.crush_rules()), offered(facts.pools()))? else {
+    let (Some(rules), Some(pools)) = both(optional(facts.crush_rules()), optional(facts.pools()))? else {
         return Ok(finding);
     };
     if rules.len() < MOST {

@@ -3,12 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use super::offered;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::net::{crashing, daemon_place, is_down, status_evidence};
 use crate::checks::node::daemon_of;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Unknown, kinds};
+use crate::facts::{Facts, Gap, Unknown, kinds, optional};
 use crate::lang::{Listed, listed};
 use crate::objects::kube::{Deployment, Pod};
 use crate::say;
@@ -63,7 +62,7 @@ pub(super) fn lettered<'s>(row: &'s PodRow, prefix: &str) -> Option<&'s str> {
 pub(super) fn without_pod(facts: &Facts<'_>, ns: &str, deployment: &str) -> Result<(Remedy, Option<Evidence>), Gap> {
     let scale = format!("kubectl -n {ns} scale deployment {deployment} --replicas=1");
     let start = Remedy::guided(say!("scale the Deployment {} up again, if it was not stopped on purpose", deployment));
-    let read = offered(facts.object::<Deployment>(ns, deployment))?;
+    let read = optional(facts.object::<Deployment>(ns, deployment))?;
     let replicas = read.flatten().map(|it| it.spec.replicas.unwrap_or(1));
     let remedy = match (read, replicas) {
         (None, _) => start.later("if it is scaled to 0", &scale),

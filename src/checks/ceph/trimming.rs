@@ -1,6 +1,6 @@
 //! Why the space of deleted snapshots is not freed: nobody may trim, or nobody does.
 
-use super::{ceph_command, or_advice, pg_states, tuned};
+use super::{ceph_command, pg_states, tuned};
 use crate::check::{Evidence, Finding, Remedy};
 use crate::facts::{Facts, Gap, Settled};
 use crate::objects::ceph::{Health, Status};
@@ -43,6 +43,6 @@ pub(super) fn explain(facts: &Facts<'_>, health: &Health, finding: Finding) -> R
         "let the PGs with a queue peer anew (ceph pg repeer), or restart the OSDs one by one, each time with all PGs clean: they then go on trimming. Upgrade Ceph to the newest patch release, as it is a bug if they stop again"
     ));
     let repeer = longest(&finding).map(|pg| ceph_command(cluster, &format!("pg repeer {pg}")));
-    let remedy = or_advice(repeer.into_iter().fold(remedy, Remedy::command));
+    let remedy = repeer.into_iter().fold(remedy, Remedy::command);
     Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence([pg_states(status)]))
 }

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::{ceph_command, offered};
+use super::ceph_command;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text};
-use crate::facts::{Facts, Gap, Settled, kinds};
+use crate::facts::{Facts, Gap, Settled, kinds, optional};
 use crate::knowledge::{Choice, Mclock, Product, Versions, Words, choices, version};
 use crate::lang::{clauses, listed};
 use crate::objects::ceph::Setting;
@@ -54,7 +54,7 @@ pub(crate) fn blamed(
     if facts.is_without_rook() || facts.cluster()?.external {
         return Ok(finding);
     }
-    let Some(central) = offered(facts.ceph_options())? else { return Ok(finding) };
+    let Some(central) = optional(facts.ceph_options())? else { return Ok(finding) };
     let file = facts.object::<ConfigMap>(&facts.cluster()?.ns, OVERRIDE).settled()?.ok().flatten();
     let file = file.map(|map| of_file(map.data.get("config").map_or("", String::as_str))).unwrap_or_default();
     let spec = &facts.ceph_cluster()?.spec.all;

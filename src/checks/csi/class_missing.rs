@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::provisioning_failing::claims_named;
-use super::{about, ceph_classes, claim_place, class_with, is_young, name_some, or_advice};
+use super::{about, ceph_classes, claim_place, class_with, is_young, name_some};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Unknown, both};
@@ -66,7 +66,7 @@ fn finding(class: &str, claims: &[&Claim], count: usize, ceph: &[&str]) -> Optio
         let when = format!("to serve the claims as they are, by a copy of {other}");
         remedy.later(&when, &format!("{} | kubectl create -f -", class_with(other, &copy)))
     });
-    let finding = about(Severity::Warning, &objects, summary, or_advice(remedy))?
+    let finding = about(Severity::Warning, &objects, summary, remedy)?
         .at(objects.iter().map(|object| claim_place(&object.namespace, &object.name)))
         .detail("class-missing")
         .lacks(Some(&[]))

@@ -2,7 +2,7 @@ use std::net::IpAddr;
 
 use super::errors::Cause;
 use super::events::{current, pod_of};
-use super::{grouped, or_advice};
+use super::grouped;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::ceph::ceph_command;
@@ -115,7 +115,7 @@ fn by_error(cluster: &Cluster, node: &NodeRow, events: &[&Event], dump: &OsdDump
     ));
     let lift = range.as_ref().map(|range| format!("range rm {range}")).or(single.map(|entry| format!("rm {entry}")));
     let lift = lift.map(|words| ceph_command(cluster, &format!("osd blocklist {words}")));
-    let remedy = or_advice(lift.iter().fold(remedy, |remedy, lift| remedy.later(REBOOTED, lift)));
+    let remedy = lift.iter().fold(remedy, |remedy, lift| remedy.later(REBOOTED, lift));
     let entry = range.as_ref().or(single).map(|entry| Evidence::ceph("osd dump", format!("blocklist: {entry}")));
     Some(
         Finding::critical(ObjectRef::node(name), summary, remedy)

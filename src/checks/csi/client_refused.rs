@@ -1,13 +1,13 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::failing_apps::{failing, last_run, unless_blind};
-use super::{grouped, name_some, optional};
+use super::{grouped, name_some};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::ceph::ceph_command;
 use crate::checks::known::{cure_by, named_by, running};
 use crate::checks::mon::ENDPOINTS;
-use crate::facts::{Facts, Gap, LogLine, Settled, Unknown, both};
+use crate::facts::{Facts, Gap, LogLine, Settled, Unknown, both, optional};
 use crate::knowledge;
 use crate::objects::kube::{ConfigMap, ContainerStatus, Pod};
 use crate::say;

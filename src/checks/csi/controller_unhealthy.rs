@@ -1,8 +1,7 @@
 use std::collections::BTreeSet;
 
 use super::{
-    Plugin, driver_object, is_auxiliary, is_lost, may_pass, not_ready, not_ready_since, or_advice, plugins,
-    refused_pods,
+    Plugin, driver_object, is_auxiliary, is_lost, may_pass, not_ready, not_ready_since, plugins, refused_pods,
 };
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
@@ -115,9 +114,8 @@ fn finding(
         ),
     };
     let severity = if well + limping.len() == 0 { Severity::Critical } else { Severity::Warning };
-    let remedy = or_advice(Remedy::open(say!(
-        "repair what keeps its pods from being ready; the driver works again once one of them is"
-    )));
+    let remedy =
+        Remedy::open(say!("repair what keeps its pods from being ready; the driver works again once one of them is"));
     // A driver that nobody serves is what a waiting claim shares with this finding.
     let unserved = (severity == Severity::Critical).then(|| driver_object(driver));
 

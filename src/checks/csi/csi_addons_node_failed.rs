@@ -1,11 +1,11 @@
 use std::collections::BTreeMap;
 
-use super::{Plugin, about, is_young, optional, or_advice, plugins};
+use super::{Plugin, about, is_young, plugins};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::known::{cure_of, named_by};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Select, both};
+use crate::facts::{Facts, Gap, Select, both, optional};
 use crate::knowledge::Step;
 use crate::lang::listed;
 use crate::objects::csi_addons::CsiAddonsNode;
@@ -87,7 +87,7 @@ fn failed(facts: &Facts<'_>, nodes: &[&CsiAddonsNode], plugins: &[Plugin<'_>], r
     let states = nodes.iter().zip(&objects).take(4).map(|(node, object)| {
         Evidence::field(object, "status", format!("{}: {}", node.status.state, node.status.message))
     });
-    let finding = about(Severity::Warning, &objects, summary, or_advice(remedy))?.evidence(states);
+    let finding = about(Severity::Warning, &objects, summary, remedy)?.evidence(states);
     Some(
         pods.fold(finding, |finding, (plugin, row)| {
             finding.at([Place::node(&row.node)]).also([plugin.pod_object(row)])

@@ -1,6 +1,6 @@
 use super::clash::Clash;
 use super::ports::{Clashes, clashes, free};
-use super::{Plugin, Version, configure, or_advice, rook_version};
+use super::{Plugin, Version, configure, rook_version};
 use crate::check;
 use crate::check::{Answered, Remedy};
 use crate::facts::{Facts, Gap};
@@ -153,5 +153,5 @@ fn of_csi_operator(ns: &str, clash: &Clash<'_>, version: Option<Version>) -> Rem
             clash.port
         ))
     };
-    or_advice(clash.off_host_network(remedy, ns, version))
+    clash.off_host_network(remedy, ns, version)
 }

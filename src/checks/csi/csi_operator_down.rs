@@ -1,4 +1,4 @@
-use super::{PATIENCE, is_young, or_advice};
+use super::{PATIENCE, is_young};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::net::status_evidence;
@@ -77,7 +77,7 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
         Remedy::proved(say!("raise the memory limit of container manager: it is killed at its limit again and again"))
             .command(format!("kubectl -n {ns} set resources deployment {MANAGER} -c manager --limits=memory=512Mi"))
     } else {
-        or_advice(Remedy::open(say!("repair what keeps its pod from being Ready; running drivers continue to work")))
+        Remedy::open(say!("repair what keeps its pod from being Ready; running drivers continue to work"))
     };
     let summary = say!(
         "the ceph-csi-operator has no Ready pod for more than {} minutes: changes to drivers and monitors do not reach CSI",
@@ -99,8 +99,7 @@ fn failed(profile: &ClientProfile) -> Finding {
     let name = &object.name;
     let summary =
         say!("the ClientProfile {} failed: its volumes keep the configuration from before, or have none", name);
-    let remedy =
-        or_advice(Remedy::open(say!("correct what its status message names; the ceph-csi-operator then tries again")));
+    let remedy = Remedy::open(say!("correct what its status message names; the ceph-csi-operator then tries again"));
     let evidence = Evidence::field(&object, "status.message", &profile.status.message);
     Finding::warning(object, summary, remedy).evidence([evidence])
 }

@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::Timestamp;
 
 use super::fault::Fault;
+use super::plugins;
 use super::volume_fault::{Reason, Use};
-use super::{optional, plugins};
 use crate::check::{Evidence, ObjectRef, Remedy};
 use crate::checks::known::where_set;
 use crate::facts::tables::{NodeRow, VolumeRow};
-use crate::facts::{Facts, Gap, LogLine, Select, both};
+use crate::facts::{Facts, Gap, LogLine, Select, both, optional};
 use crate::objects::address::is_masked;
 use crate::objects::ceph::host;
 use crate::objects::kube::{Claim, ContainerStatus, Pod, StorageClass};

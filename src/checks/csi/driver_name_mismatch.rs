@@ -1,6 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Plugin, ceph_classes, class_anew, class_objects, driver_object, is_ceph_driver, or_advice, plugins};
+use super::{Plugin, ceph_classes, class_anew, class_objects, driver_object, is_ceph_driver, plugins};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, both, kinds};
@@ -112,7 +112,7 @@ fn finding(driver: &str, users: &Users<'_>, drivers: &BTreeSet<&str>) -> Finding
         at: None,
         excerpt: served.english(),
     };
-    Finding::warning(driver_object(driver), summary, or_advice(remedy))
+    Finding::warning(driver_object(driver), summary, remedy)
         .evidence(classes.iter().map(|class| Evidence::field(class, "provisioner", driver)))
         .evidence(users.attachments.first().map(|object| Evidence::field(object, "spec.attacher", driver)))
         .evidence([served])

@@ -4,7 +4,7 @@ use super::events::{current, newest_by};
 use super::kept_away::{Reason, awaited, reason};
 use super::kubelet_directory::{REGISTRAR, never_asked, offered, socket, wanted};
 use super::settings::KUBELET_DIRECTORY;
-use super::{Plugin, ceph_classes, driver_object, is_ceph_driver, is_young, list_processes, or_advice, plugins};
+use super::{Plugin, ceph_classes, driver_object, is_ceph_driver, is_young, list_processes, plugins};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, quote};
 use crate::facts::tables::PodRow;
@@ -155,7 +155,7 @@ fn elsewhere(
     let path = Evidence::field(&first.plugin.object(), "--kubelet-registration-path", format!("{offered}/plugins/…"));
     let plugins: BTreeMap<_, _> = group.iter().map(|(it, _)| (it.driver, it.plugin.object())).collect();
     let more = plugins.into_values().filter(|object| *object != first.plugin.object());
-    let finding = Finding::critical(first.plugin.object(), summary, or_advice(change.add_to(remedy)))
+    let finding = Finding::critical(first.plugin.object(), summary, change.add_to(remedy))
         .also(more)
         .also(nodes.iter().map(|node| ObjectRef::new(kinds::CSI_NODE, "", node)))
         .also(drivers.into_iter().map(driver_object))
@@ -216,7 +216,7 @@ fn finding(suspect: &Suspect<'_>, lives_in_pod: bool, reason: Option<Reason>) ->
     let known: Vec<&str> = csi_node.spec.drivers.iter().map(|known| known.name.as_str()).collect();
     let known = if known.is_empty() { "none".to_owned() } else { known.join(", ") };
     let path = socket(&plugin.template.spec);
-    Finding::critical(object.clone(), summary, or_advice(remedy))
+    Finding::critical(object.clone(), summary, remedy)
         .also([driver_object(driver)])
         .detail(*driver)
         .at([Place::node(*node)])

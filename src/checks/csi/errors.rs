@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::{named_reasons, or_advice};
+use super::named_reasons;
 use crate::check::{Remedy, Text};
 use crate::checks::ceph::ceph_command;
 use crate::checks::ext::import_again;
@@ -69,7 +69,7 @@ impl Cause {
         let plugin = |node| restart_plugin(cluster, driver, node);
         let later =
             |when: &str, command: Option<String>| command.iter().fold(remedy.clone(), |it, run| it.later(when, run));
-        or_advice(match self {
+        match self {
             Self::NotRegistered => later("if it runs there", node.and_then(|node| plugin(Some(node)))),
             Self::NotAttached => later("if they are Ready", plugin(None)),
             Self::Hangs if node.is_some() => later(
@@ -89,7 +89,7 @@ impl Cause {
             Self::Secret | Self::Denied => remedy.later("if the StorageClass names Rook's Secrets", &operator),
             Self::Configuration => remedy.later("if the clusterID is right", &operator),
             _ => remedy,
-        })
+        }
     }
 }
 

@@ -2,11 +2,10 @@
 
 use super::fault::Fault;
 use super::volume_fault::{Reason, Use};
-use super::{optional, or_advice};
 use crate::check::{Evidence, Remedy};
 use crate::checks::ceph::ceph_command;
 use crate::checks::img::running;
-use crate::facts::{Cluster, Facts, Gap, Settled};
+use crate::facts::{Cluster, Facts, Gap, Settled, optional};
 use crate::products::ceph_csi::family;
 use crate::say;
 use crate::shell::quoted;
@@ -84,7 +83,7 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
     let Some(health) = optional(facts.ceph_health())? else { return Ok(None) };
     if let Some(code) = FULL.iter().find(|code| health.checks.contains_key(**code)) {
         let cure = say!("Free space or add OSDs: a larger claim does not help, as it is the pool that is full");
-        let remedy = or_advice(Remedy::proved(cure));
+        let remedy = Remedy::proved(cure);
         let evidence = vec![Evidence::ceph("health detail", code)];
         let reason = Reason::new(say!("the pool of the filesystem is full, not the claim"), remedy, evidence);
         return Ok(Some(Reason { lacks: Some(&[State::PoolSpace]), ..reason }));

@@ -2,7 +2,7 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::{claim_place, or_advice, retain};
+use super::{claim_place, retain};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::opr::older;
 use crate::facts::tables::VolumeRow;
@@ -123,7 +123,7 @@ fn finding(facts: &Facts<'_>, claim: &Claim, volume: &VolumeRow, keepers: &Keepe
         let summary = say!("{} was deleted and does not go: a snapshot of it was begun and is not ready", object);
         let cure =
             say!("repair what keeps the snapshot from being made; if nobody needs it, delete the VolumeSnapshot");
-        (summary, or_advice(Remedy::open(cure)))
+        (summary, Remedy::open(cure))
     } else {
         return None;
     };

@@ -1,8 +1,6 @@
 use super::alone::beside_rook;
 use super::ports::meant_for;
-use super::{
-    Plugin, grouped, is_auxiliary, is_lost, may_pass, not_ready, not_ready_since, or_advice, plugins, refused_pods,
-};
+use super::{Plugin, grouped, is_auxiliary, is_lost, may_pass, not_ready, not_ready_since, plugins, refused_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity};
 use crate::facts::tables::PodRow;
@@ -92,7 +90,7 @@ fn finding(plugin: &Plugin<'_>, row: &PodRow, pod: &Pod) -> Finding {
     let remedy =
         Remedy::open(say!("repair what keeps the pod from being ready; the driver registers itself once it is"));
     let object = plugin.pod_object(&PodRow { node: node.to_owned(), ..row.clone() });
-    Finding::new(severity, object, summary, or_advice(remedy))
+    Finding::new(severity, object, summary, remedy)
         .at([Place::node(node)])
         .since(not_ready_since(pod))
         .evidence([Evidence::pod_row(row, ns)])

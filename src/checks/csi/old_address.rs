@@ -5,10 +5,10 @@ use std::net::IpAddr;
 
 use serde_json::Value;
 
-use super::{optional, or_advice, retain};
+use super::retain;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::facts::tables::{PodRow, VolumeRow};
-use crate::facts::{Facts, Gap, Select, both, kinds};
+use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::ceph::{Address, host};
 use crate::objects::kube::{PersistentVolume, Service};
@@ -107,10 +107,7 @@ pub(super) fn explain(facts: &Facts<'_>, rows: &[&VolumeRow], finding: Finding) 
             "Create {} again with the same name: clients then find it as before. The data lies in Ceph and not in it",
             server
         ));
-        return Ok(Finding { summary, remedy: or_advice(remedy), ..finding }
-            .also([server])
-            .evidence([told])
-            .lacks(Some(&[])));
+        return Ok(Finding { summary, remedy: remedy, ..finding }.also([server]).evidence([told]).lacks(Some(&[])));
     }
     let (who, instead) = kind.words();
     let summary = say!(

@@ -1,10 +1,9 @@
 //! The tags by which the capabilities of CephFS users choose its pools: `tag cephfs metadata=myfs`, `tag cephfs data=myfs`.
 
-use super::optional;
 use super::provisioning_failing::Waiting;
 use crate::check::{Evidence, Finding, Place, Remedy};
 use crate::checks::ceph::ceph_command;
-use crate::facts::{Facts, Gap, both};
+use crate::facts::{Facts, Gap, both, optional};
 use crate::lang::listed;
 use crate::objects::ceph::Pool;
 use crate::say;

@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
 use super::events::{current, pod_of, quoted_after, refused_claims, subject, volume_of};
-use super::{ceph_classes, class_objects, grouped, or_advice};
+use super::{ceph_classes, class_objects, grouped};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::ext::import_again;
@@ -197,7 +197,7 @@ fn finding(
         .later("with the Ceph user, without client., and its key", &write)
     };
     let newest = group.iter().max_by_key(|complaint| complaint.event.last_seen())?;
-    let finding = Finding::warning(object, summary, or_advice(remedy))
+    let finding = Finding::warning(object, summary, remedy)
         .since(group.iter().filter_map(|complaint| complaint.event.first_seen()).min())
         .evidence([
             Evidence::event(newest.event),

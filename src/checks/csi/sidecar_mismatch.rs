@@ -1,10 +1,10 @@
-use super::{Plugin, configure, grouped, is_auxiliary, optional, or_advice, plugins};
+use super::{Plugin, configure, grouped, is_auxiliary, plugins};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::net::status_evidence;
 use crate::checks::opr::{OPERATOR_CONFIG, restart};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, both, kinds};
+use crate::facts::{Facts, Gap, both, kinds, optional};
 use crate::objects::kube::{ConfigMap, ContainerStatus, Pod};
 use crate::say;
 
@@ -107,7 +107,7 @@ fn finding(facts: &Facts<'_>, flag: &str, pods: &[Unaware<'_>]) -> Result<Option
     // The operator keeps the last value of a key that was taken out.
     let remedy = match pinned {
         Some((key, _)) => remedy.command(configure(ns, &format!(r#""{key}":null"#))).command(restart(ns)),
-        None => or_advice(remedy),
+        None => remedy,
     };
     let config = ObjectRef::new(kinds::CONFIG_MAP, ns, OPERATOR_CONFIG);
     let finding = Finding::new(severity, object.clone(), summary, remedy)

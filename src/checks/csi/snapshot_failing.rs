@@ -1,7 +1,7 @@
 use std::collections::BTreeMap;
 
 use super::errors::Cause;
-use super::{about, ceph_classes, claim_place, driver_object, name_some, or_advice};
+use super::{about, ceph_classes, claim_place, driver_object, name_some};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::opr::older;
@@ -86,7 +86,7 @@ fn finding(cluster: &Cluster, driver: &str, cause: Cause, group: &[&VolumeSnapsh
         let cure = say!(
             "bring csi-snapshotter in the driver's controller and the snapshot-controller to run; if both do, restart them"
         );
-        (say!("no error was reported"), or_advice(Remedy::open(cure)))
+        (say!("no error was reported"), Remedy::open(cure))
     } else {
         (cause.told(error), cause.remedy(cluster, driver, None))
     };

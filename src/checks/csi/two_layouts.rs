@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 
-use super::{Plugin, about, driver_object, or_advice, plugins};
+use super::{Plugin, about, driver_object, plugins};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::facts::{Facts, Gap, both, kinds};
@@ -102,6 +102,6 @@ fn namespaces(driver: &str, metas: &[&Meta]) -> Option<Finding> {
     let remedy = Remedy::proved(say!(
         "keep the node plugins of one operator, or give the other operator's drivers a name of their own (its namespace, or CSI_DRIVER_NAME_PREFIX)"
     ));
-    let finding = about(Severity::Warning, &objects, summary, or_advice(remedy))?.also([driver_object(driver)]);
+    let finding = about(Severity::Warning, &objects, summary, remedy)?.also([driver_object(driver)]);
     Some(finding.evidence(objects.iter().map(|object| Evidence::field(object, "--drivername", driver))))
 }

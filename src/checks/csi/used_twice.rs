@@ -1,6 +1,5 @@
 //! Two pods on two nodes that want one volume, which one node at a time may use: who has to give way.
 
-use super::or_advice;
 use super::volume_files_slow::patch_template;
 use super::volume_stuck_attached::Held;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
@@ -43,7 +42,7 @@ pub(super) fn explain(facts: &Facts<'_>, pod: &Pod, rows: &[&VolumeRow], finding
     let summary =
         say!("pod {} waits for {}, which is ReadWriteOnce and used on {} by pod {}", name, claim, node, other);
     let evidence = Evidence::field(&ObjectRef::pod(user), "spec.volumes", format!("{claim} on {node}"));
-    Ok(Finding { summary, remedy: or_advice(remedy(&claim, node, pod, Some(user))), ..finding }
+    Ok(Finding { summary, remedy: remedy(&claim, node, pod, Some(user)), ..finding }
         .evidence([evidence])
         .lacks(Some(&[])))
 }

@@ -1,7 +1,6 @@
 //! What it means for a volume that an application cannot use files on it, and what mends it.
 
 use super::fault::Fault;
-use super::or_advice;
 use super::settings::Change;
 use super::volume_files_slow::{ON_ROOT_MISMATCH, patch_template};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
@@ -35,7 +34,7 @@ pub(super) struct Reason {
 
 impl Reason {
     pub fn new(why: Text, remedy: Remedy, evidence: Vec<Evidence>) -> Self {
-        Self { why, remedy: or_advice(remedy), evidence, also: Vec::new(), lacks: Some(&[]) }
+        Self { why, remedy: remedy, evidence, also: Vec::new(), lacks: Some(&[]) }
     }
 }
 

@@ -1,5 +1,5 @@
 use super::events::{current, newest_by, subject};
-use super::{about, ceph_classes, grouped, name_some, or_advice};
+use super::{about, ceph_classes, grouped, name_some};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::{Facts, Gap, Select, both};
@@ -100,7 +100,7 @@ fn finding(pods: &[(&Pod, &Event)]) -> Option<Finding> {
             patch.iter().fold(remedy, |remedy, patch| remedy.later(WHEN, patch)),
         )
     };
-    let finding = about(Severity::Warning, &objects, summary, or_advice(remedy))?
+    let finding = about(Severity::Warning, &objects, summary, remedy)?
         .at(pods.iter().map(|(pod, _)| Place::node(&pod.spec.node_name)))
         .since(pods.iter().filter_map(|(_, event)| event.first_seen()).min());
     Some(finding.evidence(pods.iter().take(3).map(|(_, event)| Evidence::event(event))))

@@ -3,7 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::{SignedDuration, Timestamp};
 
 use super::events::{UNMOUNTED, current, pod_of, unmounted};
-use super::{driver_object, is_ceph_driver, is_young, kept_mount, or_advice, used_twice};
+use super::{driver_object, is_ceph_driver, is_young, kept_mount, used_twice};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::facts::tables::{AttachmentRow, NodeRow, VolumeRow};
@@ -219,7 +219,7 @@ fn not_let_go(held: &Held<'_>, event: &Event) -> Finding {
 impl Held<'_> {
     pub fn finding(&self, event: &Event, summary: Text, remedy: Remedy) -> Finding {
         let metadata = &self.claim.metadata;
-        Finding::warning(ObjectRef::of::<Claim>(metadata), summary, or_advice(remedy))
+        Finding::warning(ObjectRef::of::<Claim>(metadata), summary, remedy)
             .also([driver_object(&self.attachment.attacher)])
             .at([Place::node(&self.attachment.node), Place::Volume(self.name())])
             .since(event.first_seen())

@@ -7,10 +7,10 @@ use super::failing_apps::{failing, last_run, troubles, unless_blind};
 use super::fault::Fault;
 use super::settings::fs_group_policy;
 use super::volume_fault::{Reason, Use};
-use super::{about, ceph_classes, claim_place, dead_mount, file_limits, grouped, name_some, optional};
+use super::{about, ceph_classes, claim_place, dead_mount, file_limits, grouped, name_some};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
-use crate::facts::{Facts, Gap, Settled, Unknown, both};
+use crate::facts::{Facts, Gap, Settled, Unknown, both, optional};
 use crate::objects::kube::{Claim, ContainerStatus, CsiDriver, Event, PersistentVolume, Pod, Volume, VolumeMount};
 use crate::say;
 

@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::errors::Cause;
-use super::{optional, patch_driver, plugins};
+use super::{patch_driver, plugins};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::node::kernel_too_old::version;
 use crate::checks::opr::OPERATOR_CONFIG;
 use crate::facts::tables::NodeRow;
-use crate::facts::{Facts, Gap, Settled, both};
+use crate::facts::{Facts, Gap, Settled, both, optional};
 use crate::lang::listed;
 use crate::objects::address::is_masked;
 use crate::objects::ceph::{Address, OsdDump, Status};

@@ -3,7 +3,6 @@ use std::collections::BTreeSet;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::{raised, toned};
-use crate::checks::csi::or_advice;
 use crate::checks::mon::{list, majority};
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::ceph::{Addresses, Health, HealthCheck, Osd, OsdDump, QuorumStatus, TimeSync};
@@ -179,7 +178,7 @@ fn out_of_quorum(cluster: &Cluster, quorum: &QuorumStatus, down: &HealthCheck) -
             .later("on its host, if that runs (Proxmox VE, packages)", &format!("systemctl restart ceph-mon@{id}"))
             .later("if its host is gone for good", &format!("ceph mon remove {id}"))
     });
-    Finding::new(toned(down, Severity::Warning), ObjectRef::cluster(cluster), summary, or_advice(remedy))
+    Finding::new(toned(down, Severity::Warning), ObjectRef::cluster(cluster), summary, remedy)
         .detail("quorum")
         .at(outside.iter().map(|id| Place::daemon("mon", id)))
         .evidence([Evidence::ceph("health detail", format!("MON_DOWN: {}", down.summary.message))])

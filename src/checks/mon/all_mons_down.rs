@@ -1,7 +1,7 @@
 use super::{Mon, assigned_nodes, daemon, existed, list, mons, own};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::csi::{is_lost, or_advice};
+use crate::checks::csi::is_lost;
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::rook::CephCluster;
 use crate::say;
@@ -65,7 +65,7 @@ fn finding(facts: &Facts<'_>, cluster: &CephCluster, mons: &[Mon<'_>]) -> Result
     let remedy = if mons.is_empty() { remedy.later("if they were scaled to 0 by hand", &start) } else { remedy };
     let ceph = &cluster.status.ceph;
     let looked = Evidence::field(&object, "status.ceph", format!("{} as of {}", ceph.health, ceph.last_checked));
-    Ok(Finding::critical(object, summary, or_advice(remedy))
+    Ok(Finding::critical(object, summary, remedy)
         .at(ids.map(daemon).chain(nodes.map(Place::node)))
         .evidence(mons.iter().map(|mon| Evidence::pod_row(mon.pod, ns)))
         .evidence([looked]))

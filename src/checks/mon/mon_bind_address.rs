@@ -3,7 +3,7 @@ use super::{Mon, deployment, flag, list, mons, own, places, severity_of_one};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::ceph::patch_cluster;
-use crate::checks::csi::{about, grouped, or_advice};
+use crate::checks::csi::{about, grouped};
 use crate::checks::known::cure_of;
 use crate::checks::opr::upgrade;
 use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both};
@@ -162,7 +162,7 @@ fn finding(cluster: &CephCluster, mons: &[Unbound<'_>]) -> Option<Finding> {
         Evidence::field(&deployment(ns, mon.id), "pod status.podIP and arguments", text)
     };
     let objects: Vec<ObjectRef> = mons.iter().map(|it| deployment(ns, it.failed.mon.id)).collect();
-    let finding = about(severity_of_one(cluster), &objects, summary, or_advice(remedy.clone()))?
+    let finding = about(severity_of_one(cluster), &objects, summary, remedy.clone())?
         .at(mons.iter().flat_map(|it| places(it.failed.mon.id, Some(&it.failed.mon.pod.node))));
     Some(finding.evidence(mons.iter().flat_map(|it| [Some(told(&it.failed)), it.words.clone()]).flatten()))
 }

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::csi::{grouped, or_advice};
+use crate::checks::csi::grouped;
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both, kinds, known, masked};
 use crate::objects::address::is_masked;
 use crate::objects::ceph::{Mon as MapMon, host};
@@ -141,7 +141,7 @@ fn twice(facts: &Facts<'_>, object: &ObjectRef, text: &str, listed: &[(&str, &st
         ids.iter().partition(|id| running.iter().any(|mon| mon.id == **id && mon.runs()));
     let remedy = match (runs.as_slice(), surplus.as_slice()) {
         ([_], [surplus]) => without(facts.cluster()?, surplus, text),
-        _ => or_advice(remedy()),
+        _ => remedy(),
     };
     let seen = Evidence::field(object, "data.data", format!("{address} for {}", ids.join(" and ")));
     let finding = Finding::warning(object.clone(), summary, remedy).detail("address");
@@ -205,8 +205,7 @@ fn differing(
             .zip(rewrite(cluster, "data", &list))
             .fold(remedy, |remedy, (when, run)| remedy.later(when, &run))
     });
-    let finding =
-        Finding::warning(object.clone(), summary, or_advice(remedy)).detail("monmap").at(ids.into_iter().map(daemon));
+    let finding = Finding::warning(object.clone(), summary, remedy).detail("monmap").at(ids.into_iter().map(daemon));
     Some(finding.evidence([Evidence::field(object, "data.data", text), Evidence::ceph("quorum_status", map.join(" "))]))
 }
 

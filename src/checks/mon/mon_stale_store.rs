@@ -5,7 +5,6 @@ use super::{Mon, daemon, deployment, flag, mons, own, severity_of_one};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, quote};
 use crate::checks::access::ceph_command_unavailable::refuses_key;
-use crate::checks::csi::or_advice;
 use crate::checks::opr::older;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, LogLine, MonPod, Settled, both};
@@ -116,7 +115,7 @@ fn finding(cluster: &CephCluster, mon: &Mon<'_>, pod: &Pod, evidence: Evidence) 
             .later("when it is moved", &format!("kubectl -n {ns} delete pod {}", mon.pod.name))
     });
 
-    Finding::new(severity_of_one(cluster), deployment(ns, mon.id), summary, or_advice(remedy))
+    Finding::new(severity_of_one(cluster), deployment(ns, mon.id), summary, remedy)
         .at([daemon(mon.id), Place::node(&mon.pod.node)])
         .evidence([evidence, Evidence::pod_row(mon.pod, ns)])
 }

@@ -5,7 +5,6 @@ use jiff::SignedDuration;
 use super::{PREFIX, daemon, deployment, mons, own};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
-use crate::checks::csi::or_advice;
 use crate::checks::node::maintenance::in_maintenance;
 use crate::checks::node::{bound_to, taints};
 use crate::checks::opr::older;
@@ -93,7 +92,7 @@ fn finding(ns: &str, id: &str, pod: &Pod, [words, named]: [&str; 2], nodes: &[No
     let scheduled = Evidence::field(&object, "pod status.conditions[PodScheduled]", words);
     let places = [daemon(mon)].into_iter().chain(blocked.iter().map(|node| Place::node(node.name.as_str())));
     let remedy = gone.map_or_else(|| remedy(named, &blocked), |node| without_node(ns, mon, node));
-    Finding::warning(object, summary, or_advice(remedy))
+    Finding::warning(object, summary, remedy)
         .since(pod.metadata.creation_timestamp)
         .at(places.chain(bound.map(Place::node)))
         .evidence([scheduled])

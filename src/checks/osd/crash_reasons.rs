@@ -6,9 +6,6 @@ use crate::knowledge::{Failure, Step};
 /// The failure of a search that counts only where the search was over all disks, and listed none.
 const UNLISTED: &str = "unlisted";
 
-/// The failure that the release of a kernel tells, and no log.
-pub(super) const SHARED_PORTS: &str = "shared-ports";
-
 /// A search for the disk that failed, which is not a disk that is gone.
 fn failed_search<'l>(lines: &[&'l LogLine]) -> Option<(&'static Failure, &'l LogLine)> {
     // Asked for the one disk that it had, it answers `{}` for every disk that is gone or is no OSD.
@@ -35,8 +32,7 @@ pub(super) fn reason(log: &Log) -> Option<(&'static Failure, &LogLine)> {
     // A disk that was renamed is looked for and found; what comes after that counts.
     let lines = log.lines.iter().rev().take_while(|line| !line.text.trim_start().starts_with("found device: /"));
     let lines: Vec<&LogLine> = lines.collect();
-    let of_start = Step::OsdStart.failures().filter(|failure| failure.name != SHARED_PORTS);
-    failed_search(&lines).or_else(|| first_told(of_start, &lines))
+    failed_search(&lines).or_else(|| first_told(Step::OsdStart.failures(), &lines))
 }
 
 #[cfg(test)]

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use super::prepare_jobs::job_of;
 use super::prepare_log::{CONTAINER, Verdict, parse};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::ceph::{offered, patch_cluster};
+use crate::checks::ceph::patch_cluster;
 use crate::checks::node::quantity::{MIB, bytes, text};
 use crate::checks::opr;
 use crate::facts::tables::PodRow;
-use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both};
+use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, optional};
 use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::state::State;
@@ -27,8 +27,8 @@ struct Begun<'l> {
 pub(super) fn half_made(facts: &Facts<'_>, pods: &[PodRow], osds: &BTreeSet<i64>) -> Result<Vec<Finding>, Gap> {
     let restarted = pods.iter().filter(|pod| pod.is_done() && pod.restarts > 0);
     let looked = facts.each(restarted, |facts, row| {
-        let before = offered(facts.previous_log(&row.ns, &row.name, CONTAINER));
-        both(facts.pod(&row.ns, &row.name), both(before, offered(facts.log(&row.ns, &row.name, CONTAINER))))
+        let before = optional(facts.previous_log(&row.ns, &row.name, CONTAINER));
+        both(facts.pod(&row.ns, &row.name), both(before, optional(facts.log(&row.ns, &row.name, CONTAINER))))
     })?;
     let mut findings = Vec::new();
     for (row, (pod, (before, now))) in &looked.seen {

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use super::lost::{Lost, Sight};
 use super::{meanwhile, names, restart_osds};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::checks::ceph::or_advice;
 use crate::facts::Cluster;
 use crate::say;
 
@@ -71,5 +70,5 @@ pub(super) fn remedy(cluster: &Cluster, osds: &[&Lost<'_>]) -> Remedy {
     }
     let remedy = Remedy::guided(say!("repair what keeps the pod from running; the OSD then joins again by itself"));
     // Where several are down, each may hold the last copy of something.
-    if osds.len() == 1 { meanwhile(remedy, cluster, first.id) } else { or_advice(remedy) }
+    if osds.len() == 1 { meanwhile(remedy, cluster, first.id) } else { remedy }
 }

@@ -6,10 +6,10 @@ use super::{coarse_pool, osd_not_enlarged, wrong_weight};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::pool_full::is_of_quota;
-use crate::checks::ceph::{ceph_command, offered, osds_of, quoted_codes, raised, toned, tuned, worst};
+use crate::checks::ceph::{ceph_command, osds_of, quoted_codes, raised, toned, tuned, worst};
 use crate::checks::opr;
 use crate::checks::opr::older;
-use crate::facts::{Cluster, Facts, Gap, Settled};
+use crate::facts::{Cluster, Facts, Gap, Settled, optional};
 use crate::lang::clauses;
 use crate::objects::ceph::{Health, HealthCheck, OsdDf};
 use crate::objects::kube::condition;
@@ -55,7 +55,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let codes = raised(health, CODES);
     let Some((_, fullest)) = codes.first() else { return Ok(Answered::passed()) };
     // How full each is makes the finding clearer, and it stands without.
-    let (cluster, usage) = (facts.cluster()?, offered(facts.osd_df())?);
+    let (cluster, usage) = (facts.cluster()?, optional(facts.osd_df())?);
     let uneven = usage.filter(|usage| is_uneven(fullest, usage));
     let found = finding(cluster, health, &codes, usage, uneven.is_some());
     let misfits = usage.map(wrong_weight::find).unwrap_or_default();
@@ -67,7 +67,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     } else if !misfits.is_empty() {
         wrong_weight::blamed(cluster, &misfits, found)
     } else if let Some(usage) = uneven {
-        match offered(facts.pools())?.and_then(|pools| coarse_pool::find(pools, usage.nodes.len())) {
+        match optional(facts.pools())?.and_then(|pools| coarse_pool::find(pools, usage.nodes.len())) {
             Some(pool) => coarse_pool::blamed(cluster, pool, found),
             None => tuned::blamed(facts, "OSD_NEARFULL", found.summary.clone(), None, found)?,
         }

@@ -7,13 +7,13 @@ use super::memory_target::{Starved, starved};
 use super::{changed_chunks, drains_held, id_of, lost_encryption, meanwhile, memory_target, names, of_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity};
-use crate::checks::ceph::{ceph_command, offered, or_advice};
+use crate::checks::ceph::ceph_command;
 use crate::checks::known::cure_of;
 use crate::checks::node::probes;
 use crate::checks::opr;
 use crate::checks::opr::older;
 use crate::facts::tables::PodRow;
-use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled};
+use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, optional};
 use crate::knowledge::{Failure, Step, Words};
 use crate::objects::kube::{ContainerStatus, Pod};
 use crate::say;
@@ -133,7 +133,7 @@ fn last_words<'s>(facts: &Facts<'s>, row: &PodRow, status: &ContainerStatus) -> 
     let over = status.state.terminated.is_some();
     let (ns, pod) = (&row.ns, &row.name);
     let log = if over { facts.log(ns, pod, &status.name) } else { facts.previous_log(ns, pod, &status.name) };
-    offered(log)
+    optional(log)
 }
 
 /// OSDs that crash for one reason share a finding, unless the reason is their own disk or unknown.
@@ -197,7 +197,7 @@ fn cure(cluster: &Cluster, reason: &'static Failure, crashes: &[Crash<'_>]) -> R
         commands.retain(|command| !remedy.commands.contains(command));
         remedy.commands.extend(commands);
     }
-    or_advice(remedy)
+    remedy
 }
 
 fn finding(cluster: &Cluster, crashes: &[Crash<'_>]) -> Option<Finding> {

@@ -5,11 +5,11 @@ use jiff::SignedDuration;
 use super::{ghost_space, names, of_osds, one_by_one, osd_capacity, restart_osds, wrong_weight};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::ceph::{offered, or_advice, raised};
+use crate::checks::ceph::raised;
 use crate::checks::node::quantity::{bytes, text};
 use crate::checks::opr::failures::innermost;
 use crate::checks::opr::older;
-use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both};
+use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both, optional};
 use crate::lang::listed;
 use crate::objects::ceph::{OsdDf, OsdTree, OsdUsage, Status};
 use crate::objects::kube::{Claim, Event, Pod};
@@ -100,7 +100,7 @@ fn refused(facts: &Facts<'_>, claims: &[Claim]) -> Result<Option<Finding>, Gap> 
         "repair what the end of the message names; the resizer tries again by itself. Then restart these OSDs one by one, so that they take the new size"
     ));
     Ok(Some(
-        Finding::warning(objects[0].clone(), summary, or_advice(remedy))
+        Finding::warning(objects[0].clone(), summary, remedy)
             .also(objects.iter().skip(1).cloned())
             .detail("refused")
             .since(told.iter().filter_map(|(_, event)| event.first_seen()).min())
@@ -110,7 +110,7 @@ fn refused(facts: &Facts<'_>, claims: &[Claim]) -> Result<Option<Finding>, Gap> 
 
 /// Why OSDs are full though their disks were enlarged. That of weights is told by who asks.
 pub(super) fn behind(facts: &Facts<'_>) -> Result<Option<Finding>, Gap> {
-    let claims = offered(claims(facts))?;
+    let claims = optional(claims(facts))?;
     let (status, tree) = both(facts.ceph_status().settled(), facts.osd_tree().settled())?;
     let (Ok(status), Ok(tree)) = (status, tree) else { return Ok(None) };
     let found = unused(facts, claims.unwrap_or_default(), status, tree, &mut Vec::new())?;

@@ -4,7 +4,7 @@ use super::half_made::{self, half_made};
 use super::{by_osd, deployed, deployment, names, of_osds, own_fsid};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
-use crate::checks::ceph::{ceph_command, is_new, or_advice, osds_of, quoted_codes, toned};
+use crate::checks::ceph::{ceph_command, is_new, osds_of, quoted_codes, toned};
 use crate::checks::img::is_rolling;
 use crate::checks::opr::restart;
 use crate::facts::tables::PodRow;
@@ -204,7 +204,7 @@ fn in_crush_alone(cluster: &Cluster, check: &HealthCheck, osds: &BTreeSet<i64>) 
     ));
     let removals = osds.iter().map(|osd| ceph_command(cluster, &format!("osd crush rm osd.{osd}")));
     let remedy = removals.fold(remedy, |remedy, remove| remedy.later("unless its Deployment is to come back", &remove));
-    of_osds(cluster, toned(check, Severity::Warning), osds.iter().copied(), summary, or_advice(remedy))
+    of_osds(cluster, toned(check, Severity::Warning), osds.iter().copied(), summary, remedy)
         .detail("OSD_ORPHAN")
         .evidence(quoted_codes(&[("OSD_ORPHAN", check)]))
 }

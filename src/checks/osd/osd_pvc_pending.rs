@@ -4,7 +4,6 @@ use jiff::SignedDuration;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
-use crate::checks::ceph::or_advice;
 use crate::checks::node::unschedulable;
 use crate::checks::opr::older;
 use crate::facts::tables::PodRow;
@@ -148,7 +147,7 @@ fn finding(
     let remedy = Remedy { is_proved: class.is_none(), ..Remedy::guided(remedy) };
     let remedy = match other_class(cluster, set, name).filter(|_| class.is_none()) {
         Some(patch) => remedy.later("to use a class that exists", &patch),
-        None => or_advice(remedy),
+        None => remedy,
     };
     let volumes = objects.iter().map(|object| Place::Volume(format!("{}/{}", object.namespace, object.name)));
     let lines = group.iter().take(4).flat_map(|waiting| {

@@ -3,7 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{names, networks, nodes_by_osd};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::ceph::{ceph_command, or_advice, patch_cluster, raised};
+use crate::checks::ceph::{ceph_command, patch_cluster, raised};
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::say;
 
@@ -80,7 +80,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         osds.iter().filter_map(|osd| nodes.get(osd).copied()).filter(|_| node.is_none()).chain(node).collect();
     let remedy = hosts.iter().take(4).fold(remedy, |remedy, host| remedy.command(format!("ip -s link  # on {host}")));
     let remedy = if roles.contains(&"cluster") { without_cluster_network(facts, remedy)? } else { remedy };
-    let finding = Finding::new(severity, ObjectRef::cluster(facts.cluster()?), summary, or_advice(remedy))
+    let finding = Finding::new(severity, ObjectRef::cluster(facts.cluster()?), summary, remedy)
         .at(osds.iter().map(|id| Place::daemon("osd", id)))
         .at(node.map(Place::node))
         .at(networks(facts, &roles)?)

@@ -4,7 +4,7 @@ use super::heartbeats::{Silence, silences};
 use super::{OsdPods, by_osd, names, restart_osds, shared_ports};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
-use crate::checks::ceph::{acting, or_advice};
+use crate::checks::ceph::acting;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::lang::listed;
 use crate::objects::ceph::HealthCheck;
@@ -114,7 +114,7 @@ fn odd_kernel(facts: &Facts<'_>, node: &str, with_osds: &BTreeSet<&str>) -> Resu
 fn remedy(cluster: &Cluster, osds: &[i64], nodes: &BTreeSet<&str>, odd: Option<&Odd>) -> Remedy {
     let restart = |remedy: Remedy| match osds {
         [osd] => remedy.command(restart_osds(cluster, [*osd])),
-        _ => or_advice(remedy),
+        _ => remedy,
     };
     let names: Text = say!("{}", listed(nodes.iter().copied()));
     match odd {

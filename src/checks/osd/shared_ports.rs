@@ -1,6 +1,5 @@
 //! OSDs of which two sockets have one port, as a fault of the kernel allows: answers reach the wrong one.
 
-use super::crash_reasons::SHARED_PORTS;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::known::cure_of;
 use crate::facts::tables::NodeRow;
@@ -22,7 +21,7 @@ fn find(dump: &OsdDump) -> Option<(i64, &str)> {
 
 /// What is known of the fault, and which kernels have it.
 fn fault() -> Option<&'static Failure> {
-    Step::OsdStart.failures().find(|failure| failure.name == SHARED_PORTS)
+    Step::OsdPorts.failures().next()
 }
 
 /// Whether `bind` of this kernel gives a port away twice. Knowledge has releases with the dash that ends them.

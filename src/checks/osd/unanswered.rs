@@ -9,10 +9,10 @@ use super::heartbeats::{Silence, silences};
 use super::lost::Lost;
 use super::{OsdPods, restart_osds, wrong_address};
 use crate::check::{Evidence, Finding, Remedy, quote};
-use crate::checks::ceph::{offered, patch_cluster};
+use crate::checks::ceph::patch_cluster;
 use crate::checks::net::storage_networks;
 use crate::checks::opr::older;
-use crate::facts::{Cluster, Facts, Gap, Settled};
+use crate::facts::{Cluster, Facts, Gap, Settled, optional};
 use crate::lang::listed;
 use crate::objects::ceph::host;
 use crate::objects::rook::CephCluster;
@@ -126,7 +126,7 @@ fn unreached(
 /// What the first of them says itself of not being heard.
 fn own_words(facts: &Facts<'_>, silent: &[i64], pods: &BTreeMap<i64, OsdPods<'_>>) -> Result<Option<Evidence>, Gap> {
     let Some(row) = silent.iter().find_map(|id| pods.get(id)?.rows.first()) else { return Ok(None) };
-    let log = offered(facts.log(&row.ns, &row.name, "osd"))?;
+    let log = optional(facts.log(&row.ns, &row.name, "osd"))?;
     Ok(log.and_then(|log| quote(&row.ns, &row.name, "osd", log, &["heartbeat_check", "wrongly marked me down"])))
 }
 

@@ -26,6 +26,9 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         plan = plan.interrupts(say!("the operator looks at every daemon, and restarts those that differ from the spec, each after it has asked Ceph"));
         plan.warnings.extend(reconcile_warnings(facts)?);
     }
+    if changes.iter().any(|change| change.path.iter().any(|key| key.contains("CSI_"))) {
+        plan = plan.interrupts(say!("the pods of the CSI drivers are replaced: volumes that are mounted by ceph-fuse or rbd-nbd hang until their pods are started again"));
+    }
     Ok(Proposal::Plan(plan))
 }
 

@@ -11,5 +11,11 @@ add:
         metadata: {name: reader-6d9f-x2lkp, namespace: apps, creationTimestamp: "2024-07-09T07:38:40Z"}
         spec: {nodeName: birch-w3, containers: [{name: reader, image: "example.org/reader:1"}]}
         status: {phase: Pending, containerStatuses: [{name: reader, ready: false, restartCount: 0, state: {waiting: {reason: ContainerCreating}}}]}
+patch:
+  - path: cluster-scoped-resources/core/persistentvolumes/pvc-09336ca9-1a51-4ff1-ac3c-055839ccecc0.yaml
+    name: pvc-09336ca9-1a51-4ff1-ac3c-055839ccecc0
+    merge: {spec: {mountOptions: [noatme]}}
 expect:
-  finds: [{code: CSI011, says: ["kubectl edit pv pvc-09336ca9-1a51-4ff1-ac3c-055839ccecc0", "status.nodeInfo.kernelVersion"]}]
+  finds:
+    - code: CSI011
+      says: ["kubectl edit pv pvc-09336ca9-1a51-4ff1-ac3c-055839ccecc0", "kubectl edit storageclass rook-cephfs", "status.nodeInfo.kernelVersion 5.15.0-112-generic", "spec.mountOptions [\"noatme\"]"]
