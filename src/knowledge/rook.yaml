@@ -1559,7 +1559,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/src/crush/CrushWrapper.cc
 - says: 'failed to delete ceph filesystem subvolume group "{group}", remove the subvolumes first'
   means: the CephFilesystemSubVolumeGroup {group} is being deleted, but volumes still lie in it
-  cure: Delete the PVCs and snapshots of CephFS that use this group; the deletion then ends by itself.
+  cure: Delete the PVCs and snapshots of CephFS that use this group; the deletion then ends by itself. Subvolumes that no PersistentVolume names any more stay until they are removed by hand: list them, and remove only those whose files nobody needs.
+  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume ls {filesystem} --group_name {group}']
   seen: 'failed to delete ceph filesystem subvolume group "group-a", remove the subvolumes first: exit status 39'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/subvolumegroup/controller.go
 - says: 'unrecognized crush root {root}'
@@ -5359,14 +5360,12 @@ messages:
   lasts: true
   means: 'with --rbd-metadata-ec-pool-name, --rbd-data-pool-name must name an erasure-coded pool, and the external cluster has none called {pool}'
   cure: 'Give the name of the erasure-coded pool with --rbd-data-pool-name. If {pool} is a replicated pool, leave --rbd-metadata-ec-pool-name out.'
-  run: ['# on the external cluster, for the names and kinds of its pools: ceph osd pool ls detail']
   seen: 'Execution Failed: Provided rbd_data_pool name, replicapool, does not exist'
   source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/external/create-external-cluster-resources.py
 - says: 'Provided rbd_ec_metadata_pool name, {pool}, does not exist'
   lasts: true
   means: '--rbd-metadata-ec-pool-name must name a replicated pool, and the external cluster has none called {pool}'
   cure: 'Create a replicated pool for the metadata in the external cluster, give it the application rbd, and pass its name. The erasure-coded pool itself belongs to --rbd-data-pool-name.'
-  run: ['# on the external cluster, for the names and kinds of its pools: ceph osd pool ls detail']
   seen: 'Execution Failed: Provided rbd_ec_metadata_pool name, rbd-meta, does not exist'
   source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/external/create-external-cluster-resources.py
 - says: 'doesn''t match from the data-pools list'

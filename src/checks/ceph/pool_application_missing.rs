@@ -4,7 +4,7 @@ use super::pool_users::users;
 use super::{ceph_command, toned};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::facts::{Cluster, Facts, Gap};
+use crate::facts::{Cluster, Facts, Gap, optional};
 use crate::lang::listed;
 use crate::objects::ceph::HealthCheck;
 use crate::say;
@@ -32,7 +32,7 @@ check! {
     /// # References
     /// Ceph: health code POOL_APP_NOT_ENABLED, "Associating a Pool with an Application".
     "CEPH002" "pool-application-missing" Ceph,
-    needs: [Discovery, CephHealth, Objects],
+    needs: [Discovery, CephHealth, Pools, Objects],
     breaks: PoolUse,
 }
 
@@ -45,7 +45,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let named = code
         .details()
         .filter_map(|detail| detail.split_once("application not enabled on pool '")?.1.strip_suffix('\''));
-    let pools: Vec<&str> = named.collect();
+    let mut pools: Vec<&str> = named.collect();
+    if pools.is_empty() {
+        let bare = optional(facts.pools())?.into_iter().flatten().filter(|pool| pool.application_metadata.is_empty());
+        pools.extend(bare.map(|pool| pool.pool_name.as_str()));
+    }
     let severity = toned(code, Severity::Warning);
     if pools.is_empty() {
         return Ok(Answered::judged(vec![unnamed(cluster, code, severity)]).blind(blind));
@@ -60,7 +64,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// The code with no detail that could be read.
 fn unnamed(cluster: &Cluster, code: &HealthCheck, severity: Severity) -> Finding {
     let remedy = Remedy::proved(say!("find the pools without an application, and who uses them"))
-        .later("to see which pools have none", &ceph_command(cluster, "osd pool ls detail"))
         .later("for each of them", &ceph_command(cluster, "osd pool application enable <pool> <application>"));
     let summary = say!("{}, and Ceph does not name them", code.summary.message);
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)

@@ -34,10 +34,10 @@ pub(super) fn readdressed(
         .at(pods.iter().filter_map(|(row, _)| daemon_of(row)))
 }
 
-/// The pods of all namespaces are not read.
+/// The pods of all namespaces are not read. A drain makes them anew, and minds their budgets.
 pub(super) fn others_on(node: &str) -> String {
-    let pods = format!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}");
-    format!("# delete each pod that still has an address of before, as this shows them: {pods}")
+    let anew = format!("kubectl drain {node} --ignore-daemonsets; kubectl uncordon {node}");
+    format!("# then, for the pods of applications that still have an address of before: {anew}")
 }
 
 pub(super) fn address_of(row: &PodRow, address: impl std::fmt::Display) -> Evidence {

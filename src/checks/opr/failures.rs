@@ -128,7 +128,9 @@ pub(crate) fn innermost(error: &str) -> &str {
 /// How a command ended, without its words.
 fn says_nothing(part: &str) -> bool {
     const ENDS: &[&str] = &["exit status ", "exit code ", "command terminated with exit code ", "signal: "];
-    part.is_empty() || ENDS.iter().any(|end| part.starts_with(end)) || part.chars().all(|c| c.is_ascii_digit())
+    ["", "interrupt", "killed", "terminated"].contains(&part)
+        || ENDS.iter().any(|end| part.starts_with(end))
+        || part.chars().all(|c| c.is_ascii_digit())
 }
 
 #[cfg(test)]
@@ -144,6 +146,7 @@ mod tests {
             ),
             ("failed the check: gave up waiting after 20 retries. <nil>", "gave up waiting after 20 retries"),
             ("failed to start: no such host.", "no such host"),
+            ("failed: failed to create pool a. signal: interrupt", "failed to create pool a. signal: interrupt"),
             ("exit status 2", "exit status 2"),
             ("", ""),
         ] {
