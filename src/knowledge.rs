@@ -427,6 +427,27 @@ mod tests {
     }
 
     #[test]
+    fn every_look_can_be_filled() {
+        let mut wrong = Vec::new();
+        for (message, look) in messages().flat_map(|message| message.look.iter().map(move |look| (message, look))) {
+            let names = match look {
+                Look::Field(Condition { subject: Subject::Named { name, .. }, .. }) => name.clone(),
+                Look::Field(_) => continue,
+                Look::Pods { ns, labels } => format!("{ns} {labels}"),
+            };
+            let is_known = |place: &str| {
+                (place == "value" && !message.conditions.is_empty())
+                    || message.says.names().any(|known| known == place)
+                    || SURROUNDINGS.contains(&place)
+            };
+            if !names.split(['{', '}']).skip(1).step_by(2).all(is_known) {
+                wrong.push(format!("{names} of {}", message.seen));
+            }
+        }
+        assert!(wrong.is_empty(), "{wrong:#?}");
+    }
+
+    #[test]
     fn every_condition_looks_at_a_kind_that_is_read() {
         let conditions = messages().flat_map(|message| message.conditions.iter().chain(&message.fix));
         let looks = messages().flat_map(|message| &message.look);

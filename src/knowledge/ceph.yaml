@@ -8419,7 +8419,6 @@ messages:
 - says: 'OSD_NO_SORTBITWISE'
   means: the cluster keeps an order of objects that no release since Luminous supports
   cure: Set the flag.
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set sortbitwise']
   seen: '[WRN] OSD_NO_SORTBITWISE: ''sortbitwise'' flag is not set'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'BLAUM_ROTH_W_IS_NOT_PRIME'

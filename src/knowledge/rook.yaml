@@ -1559,7 +1559,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/src/crush/CrushWrapper.cc
 - says: 'failed to delete ceph filesystem subvolume group "{group}", remove the subvolumes first'
   means: the CephFilesystemSubVolumeGroup {group} is being deleted, but volumes still lie in it
-  cure: Delete the PVCs and snapshots of CephFS that use this group; the deletion then ends by itself. Subvolumes that no PersistentVolume names any more stay until they are removed by hand: list them, and remove only those whose files nobody needs.
+  cure: 'Delete the PVCs and snapshots of CephFS that use this group; the deletion then ends by itself. Subvolumes that no PersistentVolume names any more stay until they are removed by hand: list them, and remove only those whose files nobody needs.'
   run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume ls {filesystem} --group_name {group}']
   seen: 'failed to delete ceph filesystem subvolume group "group-a", remove the subvolumes first: exit status 39'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/subvolumegroup/controller.go

@@ -47,16 +47,16 @@ fn candidates(facts: &Facts<'_>, finding: &Finding) -> [(&'static str, Vec<Strin
     let of_kind = |kind: &'static str| finding.objects.iter().filter(move |object| object.kind == kind);
     let names = |kind| of_kind(kind).map(|object| object.name.clone());
     let full_names = |kind| of_kind(kind).map(|object| format!("{}/{}", object.namespace, object.name));
-    let (mut claims, mut nads, mut pools) = (Vec::new(), Vec::new(), Vec::new());
+    let mut claims: BTreeSet<String> = full_names("PersistentVolumeClaim").collect();
+    let (mut nads, mut pools) = (Vec::new(), Vec::new());
     for place in &finding.at {
         match place {
-            Place::Volume(claim) => claims.push(claim.clone()),
+            Place::Volume(claim) => drop(claims.insert(claim.clone())),
             Place::Network(nad) if nad.contains('/') => nads.push(nad.clone()),
             Place::Pool(pool) => pools.push(pool.clone()),
             _ => {}
         }
     }
-    claims.extend(full_names("PersistentVolumeClaim"));
     let pods: Vec<&Pod> = of_kind("Pod").filter_map(|object| pod(facts, object)).collect();
     let labels = |key: &'static str| pods.iter().filter_map(move |pod| pod.metadata.labels.get(key).cloned());
     nads.extend(pods.iter().flat_map(|pod| wanted_networks(pod).unwrap_or_default()).map(|it| it.full_name()));
@@ -79,7 +79,7 @@ fn candidates(facts: &Facts<'_>, finding: &Finding) -> [(&'static str, Vec<Strin
         ("nad", nads.into_iter().chain(full_names("NetworkAttachmentDefinition")).collect()),
         ("subnet", subnets),
         ("storageclass", classes),
-        ("claim", claims),
+        ("claim", claims.iter().cloned().collect()),
     ]
 }
 

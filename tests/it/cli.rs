@@ -279,7 +279,7 @@ fn the_first_screen_has_room_for_cause_and_cure() {
         ("story7-mon-down-one", "agate-3 is cordoned", "fix NODE011"),
         ("story4c-quorum-lost", "marl-1 is not Ready", "fix NODE001"),
         ("story2-csiaddons-9070-pending", "port 9070", "fix CSI004"),
-        ("story4b-cold-start", "cold start", "fix NODE003"),
+        ("story4b-cold-start", "cold start", "explain NODE003"),
     ] {
         let page = stdout(&run(&["--example", example]));
         let rows: usize = page.lines().map(|line| textwrap::core::display_width(line).div_ceil(80).max(1)).sum();

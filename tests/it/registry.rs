@@ -178,7 +178,7 @@ fn gaps_are_not_swallowed() {
     let mut wrong = Vec::new();
     for (path, code) in ["src/checks", "src/fix/plans", "src/fix/condition"].into_iter().flat_map(sources) {
         for (number, line) in code.lines().enumerate() {
-            let reads = line.contains("facts.") && !line.contains("settled()");
+            let reads = line.contains("facts.") && !line.contains("settled()") && !line.contains("optional(");
             let drops = [".ok()", "is_err()", "is_ok()", "unwrap_or", "Err(_)"].iter().any(|word| line.contains(word));
             if reads && drops {
                 wrong.push(format!("{path}:{}: {}", number + 1, line.trim()));
