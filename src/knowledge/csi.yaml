@@ -293,7 +293,6 @@ messages:
 - says: 'error getting secret {secret} in namespace {where}: secrets'
   means: 'the StorageClass names secret {secret} in namespace {where}, which does not exist'
   cure: 'Recreate the StorageClass with the name and namespace of a Secret that exists: Rook keeps rook-csi-rbd-provisioner, rook-csi-rbd-node and their CephFS siblings in the namespace of the CephCluster. A PersistentVolume that exists keeps the wrong name, so for these create the Secret {secret} as a copy of the right one. If Rook''s own are missing, the CephCluster is not ready yet.'
-  look: ['StorageClass/{storageclass} parameters.clusterID']
   run:
   - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
   - '# with the right name and namespace in the file: kubectl replace --force -f {storageclass}.yaml'

@@ -539,7 +539,7 @@ messages:
   look: ['Pods kube-system app=ovn-central']
   run:
   - '# only if it does not recover and the other members are healthy, with nb or sb as the file says: kubectl ko <nb or sb> kick <server id>'
-  - '# then: mv --backup=numbered /etc/origin/ovn/<database file> /root/  # on {node}'
+  - '# then: mv --backup=numbered /etc/origin/ovn/<database file> ~/  # on {node}'
   - '# then: kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}'
   - 'kubectl ko nb status'
   - 'kubectl ko sb status'
@@ -549,7 +549,7 @@ messages:
   means: the members of the OVN database disagree since a hard stop of the control plane
   cure: Save /etc/origin/ovn of all control-plane nodes first. Then run kubectl ko nb restore (plugin of Kube-OVN), which builds the northbound database again from one member. Running pods keep their network, as long as no ovs-ovn pod restarts meanwhile.
   run:
-  - '# first, on every control-plane node: cp -a /etc/origin/ovn /root/ovn-$(date +%s)'
+  - '# first, on every control-plane node: cp -a /etc/origin/ovn ~/ovn-$(date +%s)'
   - '# once all are saved: kubectl ko nb restore'
   - 'kubectl -n kube-system exec deploy/ovn-central -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'
   seen: '{"details":"inconsistent data","error":"ovsdb error"}'
@@ -568,8 +568,8 @@ messages:
   cure: 'Decide by cluster/status on every ovn-central pod which cluster has the majority and the ports of your pods. On the lonely member move the database file in /etc/origin/ovn aside and delete its pod, so that it joins the others.'
   look: ['Pods kube-system app=ovn-central']
   run:
-  - '# first, on every control-plane node: cp -a /etc/origin/ovn /root/ovn-$(date +%s)'
-  - '# only on the node of the member outside the majority: mv --backup=numbered /etc/origin/ovn/<database file> /root/'
+  - '# first, on every control-plane node: cp -a /etc/origin/ovn ~/ovn-$(date +%s)'
+  - '# only on the node of the member outside the majority: mv --backup=numbered /etc/origin/ovn/<database file> ~/'
   - '# then: kubectl -n kube-system delete pod <ovn-central pod of that node>'
   - 'for pod in $(kubectl -n kube-system get pod -l app=ovn-central -o name); do echo $pod; kubectl -n kube-system exec $pod -c ovn-central -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound; done'
   seen: 'syntax error: Parsing raft append_request RPC failed: wrong cluster 2b98 (expected b8e6)'
@@ -588,7 +588,7 @@ messages:
   look: ['Pods kube-system app=ovn-central']
   run:
   - '# once the disk has room: kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}'
-  - '# if it does not start and the other members are healthy, before the pod is deleted again: mv --backup=numbered /etc/origin/ovn/<database file> /root/  # on {node}'
+  - '# if it does not start and the other members are healthy, before the pod is deleted again: mv --backup=numbered /etc/origin/ovn/<database file> ~/  # on {node}'
   - 'df -h /etc/origin/ovn  # on {node}'
   seen: 'ovsdb_log|WARN|/etc/ovn/ovnnb_db.db: write failed (No space left on device)'
   source: https://github.com/kubeovn/kube-ovn/issues/1968
@@ -597,7 +597,7 @@ messages:
   cure: 'Let it restart once. If it comes back, compare cluster/status of all ovn-central pods: a member with another Cluster ID was started empty. Move its database file in /etc/origin/ovn aside and delete its pod.'
   look: ['Pods kube-system app=ovn-central']
   run:
-  - '# if it comes back, only on the node of the member with another Cluster ID: mv --backup=numbered /etc/origin/ovn/<database file> /root/'
+  - '# if it comes back, only on the node of the member with another Cluster ID: mv --backup=numbered /etc/origin/ovn/<database file> ~/'
   - '# then: kubectl -n kube-system delete pod <ovn-central pod of that node>'
   - 'for pod in $(kubectl -n kube-system get pod -l app=ovn-central -o name); do echo $pod; kubectl -n kube-system exec $pod -c ovn-central -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound; done'
   seen: 'found another ovn-nb leader at 10.0.0.12 for 3 consecutive observations, exiting process to restart'
@@ -614,7 +614,7 @@ messages:
   cure: 'If the pod does not get Ready while the other members are healthy, move {file} (on the host in /etc/origin/ovn) aside and delete the pod: it joins again. Releases 1.15.21 and those after 1.16.2 do this by themselves.'
   look: ['Pods kube-system app=ovn-central']
   run:
-  - '# if the pod does not get Ready while the other members are healthy: mv --backup=numbered /etc/origin/ovn/$(basename {file}) /root/  # on {node}'
+  - '# if the pod does not get Ready while the other members are healthy: mv --backup=numbered /etc/origin/ovn/$(basename {file}) ~/  # on {node}'
   - '# then: kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}'
   seen: 'db file /etc/ovn/ovnnb_db.db is missing, while raft header file /etc/ovn/ovnnb_db.hdr exists.'
   source: https://github.com/kubeovn/kube-ovn/issues/7110
@@ -623,7 +623,7 @@ messages:
   cure: 'Wait for the start script: it saves the file and joins the other members again. If all members are damaged, save /etc/origin/ovn of all control-plane nodes and run kubectl ko nb restore.'
   look: ['Pods kube-system app=ovn-central']
   run:
-  - '# if all members are damaged, first on every control-plane node: cp -a /etc/origin/ovn /root/ovn-$(date +%s)'
+  - '# if all members are damaged, first on every control-plane node: cp -a /etc/origin/ovn ~/ovn-$(date +%s)'
   - '# only if all members are damaged, with /etc/origin/ovn of each saved: kubectl ko nb restore'
   seen: 'ovsdb-tool: /etc/ovn/ovnnb_db.db: record 175 attempts to truncate log from 1873 to 1839 entries, but commit index is already 1872'
   source: https://github.com/kubeovn/kube-ovn/issues/3919
@@ -787,8 +787,8 @@ messages:
   cure: 'Save /etc/origin/ovn of all control-plane nodes first. See by cluster/status on every member which cluster has the majority and the ports of your pods. On the other side move the database file aside, then delete that pod, so that it joins.'
   look: ['Pods kube-system app=ovn-central']
   run:
-  - '# first, on every control-plane node: cp -a /etc/origin/ovn /root/ovn-$(date +%s)'
-  - '# only on the node of the member outside the majority: mv --backup=numbered /etc/origin/ovn/<database file> /root/'
+  - '# first, on every control-plane node: cp -a /etc/origin/ovn ~/ovn-$(date +%s)'
+  - '# only on the node of the member outside the majority: mv --backup=numbered /etc/origin/ovn/<database file> ~/'
   - '# then: kubectl -n kube-system delete pod <ovn-central pod of that node>'
   - 'for pod in $(kubectl -n kube-system get pod -l app=ovn-central -o name); do echo $pod; kubectl -n kube-system exec $pod -c ovn-central -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound; done'
   seen: 'conflicting live cluster IDs 2b98c1aa-0000-4000-8000-000000000001 and b8e6d2bb-0000-4000-8000-000000000002 for nb'
@@ -1115,7 +1115,7 @@ messages:
   means: 'this ovn-central starts without its database file, and no other member answers yet from which it could copy the data'
   cure: 'Bring another ovn-central pod to Ready at once; this one then joins it by itself. If none has a database any more, save /etc/origin/ovn of all control-plane nodes first: after seven tries this pod begins an empty database.'
   look: ['Pods kube-system app=ovn-central']
-  run: ['# if no member has a database any more, at once on every control-plane node: cp -a /etc/origin/ovn /root/ovn-$(date +%s)']
+  run: ['# if no member has a database any more, at once on every control-plane node: cp -a /etc/origin/ovn ~/ovn-$(date +%s)']
   seen: 'no reachable nb cluster found, retrying live cluster ID lookup (3/7)'
   source: 'https://github.com/kubeovn/kube-ovn/blob/master/dist/images/start-db.sh'
 - says: 'cluster found; continue with clean bootstrap'
@@ -2412,7 +2412,7 @@ messages:
   look: ['Pods kube-system app=ovn-central']
   run:
   - '# only if it does not recover and the other members are healthy, with nb or sb as the file says: kubectl ko <nb or sb> kick <server id>'
-  - '# then: mv --backup=numbered /etc/origin/ovn/<database file> /root/  # on {node}'
+  - '# then: mv --backup=numbered /etc/origin/ovn/<database file> ~/  # on {node}'
   - '# then: kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}'
   - 'kubectl ko nb status'
   - 'kubectl ko sb status'
@@ -2426,7 +2426,7 @@ messages:
   look: ['Pods kube-system app=ovn-central']
   run:
   - '# only if it does not recover and the other members are healthy, with nb or sb as the file says: kubectl ko <nb or sb> kick <server id>'
-  - '# then: mv --backup=numbered /etc/origin/ovn/<database file> /root/  # on {node}'
+  - '# then: mv --backup=numbered /etc/origin/ovn/<database file> ~/  # on {node}'
   - '# then: kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}'
   - 'kubectl ko nb status'
   - 'kubectl ko sb status'

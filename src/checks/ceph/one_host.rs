@@ -57,7 +57,7 @@ pub(super) fn explain(
     let remedy =
         cordoned.map(|node| format!("kubectl uncordon {}", node.name)).into_iter().fold(remedy, Remedy::command);
     let proof = Evidence::ceph("osd crush rule dump", format!("{first}: its rule chooses by osd"));
-    let finding = Finding { summary, remedy: remedy, ..finding }.evidence([proof]);
+    let finding = Finding { summary, remedy, ..finding }.evidence([proof]);
     // That a node is drained is no fault, and may stop nothing.
     let is_drained = cordoned.is_some_and(|node| node.is_ready());
     Ok(if is_drained { finding.lacks(Some(&[])) } else { finding })
@@ -75,7 +75,7 @@ fn too_few(pool: &Pool, hosts: usize, finding: Finding) -> Finding {
     let remedy = Remedy::proved(say!(
         "Add OSDs on more hosts: the pool then becomes active by itself. Where there will be only one host, set failureDomain: osd in the resource that owns the pool; its data is then lost with that host"
     ));
-    Finding { summary, remedy: remedy, ..finding }
+    Finding { summary, remedy, ..finding }
 }
 
 #[cfg(test)]

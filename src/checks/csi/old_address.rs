@@ -107,7 +107,7 @@ pub(super) fn explain(facts: &Facts<'_>, rows: &[&VolumeRow], finding: Finding) 
             "Create {} again with the same name: clients then find it as before. The data lies in Ceph and not in it",
             server
         ));
-        return Ok(Finding { summary, remedy: remedy, ..finding }.also([server]).evidence([told]).lacks(Some(&[])));
+        return Ok(Finding { summary, remedy, ..finding }.also([server]).evidence([told]).lacks(Some(&[])));
     }
     let (who, instead) = kind.words();
     let summary = say!(

@@ -34,7 +34,7 @@ pub(super) struct Reason {
 
 impl Reason {
     pub fn new(why: Text, remedy: Remedy, evidence: Vec<Evidence>) -> Self {
-        Self { why, remedy: remedy, evidence, also: Vec::new(), lacks: Some(&[]) }
+        Self { why, remedy, evidence, also: Vec::new(), lacks: Some(&[]) }
     }
 }
 
