@@ -286,7 +286,9 @@ fn the_first_screen_has_room_for_cause_and_cure() {
         assert!(rows <= 23, "{rows} rows:\n{page}");
         assert!(page.lines().take(4).collect::<String>().contains(cause), "{page}");
         let last = page.lines().last().unwrap();
-        assert!(last.ends_with(&format!("Next: kubectl rookdoctor {next} --example {example}")), "{last}");
+        // A page is about no cluster.
+        let again = if next.starts_with("fix") { format!(" --example {example}") } else { String::new() };
+        assert!(last.ends_with(&format!("Next: kubectl rookdoctor {next}{again}")), "{last}");
         assert!(page.contains("WHAT TO DO") && page.contains("HOW WE KNOW"), "{page}");
     }
 }
