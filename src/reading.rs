@@ -209,7 +209,7 @@ impl Reading {
     fn words(&self, facts: &Facts<'_>, finding: &Finding) -> Words {
         let mut words = names::meant(facts, finding, &self.evidence);
         if let Why::Known(meaning) = &self.why {
-            words.extend(meaning.words.clone());
+            names::overrule(&mut words, &meaning.words);
         }
         words
     }

@@ -24,7 +24,7 @@ pub(super) fn holds(
         return Ok(true);
     }
     let mut words = names::meant(facts, finding, evidence);
-    words.extend(meaning.words.clone());
+    names::overrule(&mut words, &meaning.words);
     for (at, condition) in meaning.message.conditions.iter().enumerate() {
         let whole = match subject(facts, finding, evidence, &condition.subject, &words) {
             Err(Gap::Wanted(wanted)) => return Err(Gap::Wanted(wanted)),

@@ -7,7 +7,7 @@ use super::{decided, faults::is_fault};
 use crate::check::{Evidence, Finding};
 use crate::checks::known::{is_name, quoted_field};
 use crate::facts::{Facts, Gap};
-use crate::knowledge::{Condition, Look, Message, Words, filled};
+use crate::knowledge::{Condition, Look, Message, Subject, Words, filled};
 
 /// What the looks show. One that cannot be taken shows nothing.
 pub(super) fn at(
@@ -38,7 +38,13 @@ fn of_field(
         return Ok(Vec::new());
     };
     // Of an object that was not found nobody knows the fields.
-    Ok(if *whole == Value::Null { Vec::new() } else { vec![quoted_field(from, field, &field.values(&whole))] })
+    if *whole == Value::Null {
+        return Ok(Vec::new());
+    }
+    let values = field.values(&whole);
+    // What is broken may be of another kind than the fact expects, and then has no such field at all.
+    let is_told = !values.is_empty() || field.subject != Subject::Object;
+    Ok(is_told.then(|| quoted_field(from, field, &values)).into_iter().collect())
 }
 
 /// The first pods that are not well, each with the last fault that is said of it.

@@ -42,6 +42,16 @@ pub(super) fn meant(facts: &Facts<'_>, finding: &Finding, said: &Evidence) -> Wo
     words
 }
 
+/// The words of a message go first. Where it names another claim or network, the namespace of the one at hand is not its own.
+pub(super) fn overrule(words: &mut Words, said: &Words) {
+    for word in ["claim", "nad"] {
+        if said.get(word).is_some_and(|name| words.get(word) != Some(name)) {
+            words.remove(&format!("{word}_ns"));
+        }
+    }
+    words.extend(said.clone());
+}
+
 /// For each word, everything around the finding that it could stand for.
 fn candidates(facts: &Facts<'_>, finding: &Finding) -> [(&'static str, Vec<String>); 8] {
     let of_kind = |kind: &'static str| finding.objects.iter().filter(move |object| object.kind == kind);
@@ -119,6 +129,15 @@ fn workload(facts: &Facts<'_>, object: &ObjectRef) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_namespace_stays_only_with_its_object() {
+        for (said, ns) in [("data", Some("apps")), ("other", None)] {
+            let mut words = Words::from([("claim".into(), "data".into()), ("claim_ns".into(), "apps".into())]);
+            overrule(&mut words, &Words::from([("claim".into(), said.into())]));
+            assert_eq!((words["claim"].as_str(), words.get("claim_ns").map(String::as_str)), (said, ns));
+        }
+    }
 
     #[test]
     fn the_pod_of_a_workload_is_the_one_that_speaks() {

@@ -82,9 +82,7 @@ pub fn by_hand(cluster: &Cluster, rows: &[&PodRow], being_made: bool) -> Vec<Str
         commands.push(wait(&format!("app=rook-ceph-osd --field-selector spec.nodeName={node}")));
     }
     if more {
-        commands.push(format!(
-            "# go on in the same way with the other nodes: kubectl -n {ns} get pods -l app=rook-ceph-osd -o wide"
-        ));
+        commands.push("# then, for the commands of the next nodes: kubectl rookdoctor diagnose".to_owned());
     }
     commands
 }

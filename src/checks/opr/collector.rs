@@ -46,6 +46,17 @@ pub(super) fn standstill(facts: &Facts<'_>) -> Result<Option<Standstill>, Gap> {
     }))
 }
 
+/// The first definitions that need a webhook to be listed: the suspects, where no log names one.
+pub(super) fn suspects(facts: &Facts<'_>) -> Result<Vec<Evidence>, Gap> {
+    let definitions = facts.list::<Definition>(None, Select::all()).settled()?.unwrap_or_default();
+    let converted = definitions.iter().filter_map(|it| {
+        let service = it.spec.conversion.pointer("/webhook/clientConfig/service")?;
+        let service = format!("{}/{}", service["namespace"].as_str()?, service["name"].as_str()?);
+        Some(Evidence::field(&ObjectRef::of::<Definition>(&it.metadata), "Service of its conversion webhook", service))
+    });
+    Ok(converted.take(8).collect())
+}
+
 /// Group and kind of `conversion webhook for legacy.example.com/v1alpha1, Kind=Widget failed`.
 fn converted(text: &str) -> Option<(&str, &str)> {
     let (_, rest) = text.split_once("conversion webhook for ")?;

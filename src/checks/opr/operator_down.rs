@@ -4,7 +4,7 @@ use super::{OPERATOR, ago, older, operator, operator_object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::img::rook_versions_mixed::LABEL;
-use crate::facts::{Facts, Gap, Settled};
+use crate::facts::{Facts, Gap, Settled, kinds, optional};
 use crate::objects::kube::{Deployment, condition};
 use crate::say;
 use crate::shell::quoted;
@@ -31,7 +31,7 @@ check! {
     /// # References
     /// Rook: Troubleshooting/common-issues; kubectl-rook-ceph: `mons restore-quorum` and `maintenance` scale it to 0.
     "OPR001" "operator-down" Opr,
-    needs: [Operators, OperatorPods, MonDeployments],
+    needs: [Operators, OperatorPods, MonDeployments, DaemonDeployments],
     breaks: OperatorRuns,
 }
 
@@ -93,12 +93,32 @@ fn scaled_down(facts: &Facts<'_>, operator: &Deployment, object: ObjectRef) -> R
     };
     let summary = say!("the operator is scaled to 0 (by {})", by);
     let ns = &object.namespace;
-    let remedy = Remedy::guided(say!("ask first whether a restore of quorum, the removal of an OSD or planned maintenance is going on; if not, scale it up. A daemon that is scaled to 0 or replaced by a *-maintenance Deployment is a sign of such work"))
-        .command(format!("kubectl -n {ns} scale deploy {OPERATOR} --replicas=1"))
-        .command(format!("kubectl -n {ns} rollout status deploy/{OPERATOR} --timeout=5m"));
+    let remedy = Remedy::guided(say!(
+        "ask first whether a restore of quorum, the removal of an OSD or planned maintenance is going on; if not, scale it up. A daemon that is scaled to 0 or replaced by a *-maintenance Deployment is a sign of such work"
+    ));
+    let (stopped, scale) = (stopped(facts)?, format!("kubectl -n {ns} scale deploy {OPERATOR} --replicas=1"));
+    // An operator that runs again starts these daemons, whatever is being done to their data.
+    let remedy = match stopped.as_deref() {
+        Some([]) => {
+            remedy.command(scale).command(format!("kubectl -n {ns} rollout status deploy/{OPERATOR} --timeout=5m"))
+        }
+        _ => remedy.later("if no such work is going on", &scale),
+    };
     let evidence = Evidence::field(&object, "spec.replicas", format!("0, written by {}", by.english())).at(when);
-    let mons = facts.mon_deployments().settled()?.unwrap_or_default();
-    let stopped = mons.iter().filter(|mon| mon.spec.replicas == Some(0));
-    let stopped = stopped.map(|mon| Evidence::field(&ObjectRef::of::<Deployment>(&mon.metadata), "spec.replicas", 0));
-    Ok(Finding::warning(object, summary, remedy).since(when).lacks(Some(&[])).evidence([evidence]).evidence(stopped))
+    let finding = Finding::warning(object, summary, remedy).since(when).lacks(Some(&[]));
+    Ok(finding.evidence([evidence]).evidence(stopped.into_iter().flatten()))
+}
+
+/// The first daemons that somebody has stopped or is working on. None where that cannot be read.
+fn stopped(facts: &Facts<'_>) -> Result<Option<Vec<Evidence>>, Gap> {
+    let ns = &facts.cluster()?.ns;
+    Ok(optional(facts.daemon_deployments())?.map(|rows| {
+        let is_of_data = |name: &str| ["rook-ceph-mon-", "rook-ceph-osd-"].iter().any(|it| name.starts_with(it));
+        let stopped =
+            rows.iter().filter(|row| is_of_data(&row.name) && (row.ready.1 == 0 || row.name.ends_with("-maintenance")));
+        let quoted = stopped.map(|row| {
+            Evidence::field(&ObjectRef::new(kinds::DEPLOYMENT, ns, &row.name), "spec.replicas", row.ready.1)
+        });
+        quoted.take(4).collect()
+    }))
 }

@@ -1,6 +1,6 @@
 //! An object that the operator deletes and that does not go, as whoever has to take its finalizer off does not.
 
-use super::collector::{Standstill, standstill};
+use super::collector::{Standstill, standstill, suspects};
 use super::deletion_blocked::PATIENCE;
 use super::reconcile_failing::error_of_cluster;
 use super::{ago, older};
@@ -47,9 +47,8 @@ pub(super) fn stuck(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<F
             let remedy = Remedy::proved(say!(
                 "find the kind that cannot be listed: a CustomResourceDefinition whose conversion webhook is gone, or an APIService without its Service. One such kind stops the garbage collector for the whole cluster. Removing the finalizer by hand helps only until the next reconcile"
             ))
-            .command("kubectl get apiservices | grep False")
-            .command("kubectl get crd -o jsonpath='{range .items[?(@.spec.conversion.strategy==\"Webhook\")]}{.metadata.name} {.spec.conversion.webhook.clientConfig.service.namespace}/{.spec.conversion.webhook.clientConfig.service.name}{\"\\n\"}{end}'");
-            Finding::warning(object, summary, remedy)
+            .command("kubectl get apiservices | grep False");
+            Finding::warning(object, summary, remedy).evidence(suspects(facts)?)
         }
         None => {
             let summary = say!(

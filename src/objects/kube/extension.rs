@@ -1,6 +1,7 @@
 //! What others add to the API: definitions and webhooks.
 
 use serde::Deserialize;
+use serde_json::Value;
 
 use super::Meta;
 
@@ -17,6 +18,7 @@ pub struct Definition {
 pub struct DefinitionSpec {
     pub group: String,
     pub names: DefinitionNames,
+    pub conversion: Value,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
