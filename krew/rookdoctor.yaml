@@ -17,8 +17,10 @@ spec:
     Kube-OVN, the operator, monitors, OSDs, CSI, images. Every symptom is folded
     below the fault that explains it. It works on live clusters and on recorded
     ones (must-gather, cluster-info dump, its own captures), also when the
-    operator, the toolbox or the quorum is gone. Only `fix` changes anything,
-    after it has shown what, and been told to.
+    operator, the toolbox or the quorum is gone. A diagnosis only reads. Four
+    commands write: `fix` and `probe --create` or `--clean` after you confirm,
+    `guard` applies the fixes that you allow unattended, and `publish` stores
+    its report.
   caveats: |
     To complete `kubectl rookdoctor <TAB>` where the shell completes kubectl:
       kubectl rookdoctor completion kubectl > ~/.krew/bin/kubectl_complete-rookdoctor

@@ -33,7 +33,7 @@ pub(crate) const ABOUT: &str = "\
 Finds the root cause when a Rook-Ceph cluster breaks, and says what to do.
 
 Without a command it diagnoses the cluster of the current context, which only
-reads.";
+reads. Only fix, guard, publish and probe --create or --clean write to it.";
 
 pub(crate) const EXIT_STATUS: &str = "\
 Exit status:
