@@ -26,6 +26,7 @@ mod guard;
 mod happens;
 mod hostile;
 mod languages;
+mod lease;
 mod live;
 mod logs;
 mod manifests;

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use crate::facts::live::{Live, Write, Written};
-use crate::facts::{Answer, Cluster, Fact, Source, kinds};
+use crate::facts::{Answer, Cluster, Fact, Source, Why, kinds};
 use crate::fix::journal::Journal;
 
 const NAME: &str = "kubectl-rookdoctor-fix";
@@ -17,6 +17,8 @@ const WITH: &str = " with fix ";
 /// One whose holder died is free after this time.
 pub const HELD_FOR: Duration = Duration::from_secs(120);
 const RENEW_AFTER: Duration = Duration::from_secs(15);
+/// Without a renewal for this long the fix stops, so that its last step ends before another may take the Lease.
+const RENEW_DEADLINE: Duration = Duration::from_secs(90);
 
 pub struct Lease {
     whole: Value,
@@ -31,7 +33,7 @@ impl Lease {
         (user, id): (&str, &str),
         is_over: &(dyn Fn(&Value) -> bool + Sync),
     ) -> Result<Self, String> {
-        let now = time(live.now());
+        let (now, renewed) = (time(live.now()), Instant::now());
         let spec = json!({"holderIdentity": format!("{user}{WITH}{id}"),
             "leaseDurationSeconds": HELD_FOR.as_secs(), "acquireTime": now, "renewTime": now});
         let lease = json!({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease",
@@ -49,7 +51,7 @@ impl Lease {
             written => written,
         };
         match written {
-            Ok(whole) => Ok(Self { whole, renewed: Instant::now() }),
+            Ok(whole) => Ok(Self { whole, renewed }),
             Err(Written::Conflict(_)) => Err(format!("another fix began in {} at this moment", cluster.ns)),
             Err(why) => Err(format!("the Lease that keeps two fixes apart cannot be taken: {why}")),
         }
@@ -60,36 +62,80 @@ impl Lease {
         if self.renewed.elapsed() < RENEW_AFTER {
             return Ok(());
         }
+        let sent = Instant::now();
         self.whole["spec"]["renewTime"] = time(live.now()).into();
-        match replace(live, &self.whole).await {
+        let mut written = replace(live, &self.whole).await;
+        if matches!(written, Err(Written::Conflict(_))) {
+            written = match self.reread(live).await {
+                Ok(mut current) => {
+                    current["spec"] = self.whole["spec"].clone();
+                    replace(live, &current).await
+                }
+                Err(why) => Err(why),
+            };
+        }
+        match written {
             Ok(whole) => {
-                self.whole = whole;
-                self.renewed = Instant::now();
+                *self = Self { whole, renewed: sent };
                 Ok(())
             }
-            Err(Written::Conflict(_) | Written::Gone) => Err("the Lease was taken by another fix".into()),
-            // The server may be out of reach for a moment; the Lease is ours until it runs out.
-            Err(_) if self.renewed.elapsed() < HELD_FOR => Ok(()),
+            Err(Written::Gone) => Err("the Lease was taken by another fix".into()),
+            Err(Written::Conflict(_)) => Err("the Lease was changed by somebody else".into()),
+            // The server may be out of reach for a moment.
+            Err(_) if is_safe_without_renewal(self.renewed.elapsed()) => Ok(()),
             Err(why) => Err(format!("the Lease could not be renewed: {why}")),
         }
     }
 
     /// Lets go of it. One that somebody else has taken meanwhile is left alone.
     pub async fn give_back(self, live: &Live) -> Result<(), Written> {
-        let text = |field: &str| self.whole["metadata"][field].as_str().unwrap_or_default();
-        let (ns, uid, version) = (text("namespace"), text("uid"), text("resourceVersion"));
-        match live.write(&Write::Delete { kind: kinds::LEASE, ns, name: NAME, uid, version }, false).await {
+        let mut deleted = delete(live, &self.whole).await;
+        if matches!(deleted, Err(Written::Conflict(_))) {
+            deleted = match self.reread(live).await {
+                Ok(current) => delete(live, &current).await,
+                Err(why) => Err(why),
+            };
+        }
+        match deleted {
             Ok(_) | Err(Written::Gone | Written::Conflict(_)) => Ok(()),
             Err(why) => Err(why),
         }
     }
+
+    /// The current version after a conflict, or `Gone` if the Lease is no longer ours. A conflict alone does not prove
+    /// that: a renewal whose response was lost also leaves our resourceVersion behind.
+    async fn reread(&self, live: &Live) -> Result<Value, Written> {
+        let ns = self.whole["metadata"]["namespace"].as_str().unwrap_or_default();
+        let current = fetch(live, ns).await.map_err(Written::Refused)?;
+        let is_ours = |lease: &Value| {
+            ["holderIdentity", "acquireTime"].iter().all(|field| lease["spec"][field] == self.whole["spec"][field])
+        };
+        current.filter(is_ours).ok_or(Written::Gone)
+    }
+}
+
+fn is_safe_without_renewal(elapsed: Duration) -> bool {
+    elapsed < RENEW_DEADLINE
+}
+
+async fn fetch(live: &Live, ns: &str) -> Result<Option<Value>, Why> {
+    let fact = Fact::Whole { kind: kinds::LEASE, ns: ns.to_owned(), name: NAME.into() };
+    match live.fetch(&fact).await?.answer {
+        Answer::Objects(objects) => Ok(objects.into_iter().next()),
+        _ => Ok(None),
+    }
+}
+
+async fn delete(live: &Live, lease: &Value) -> Result<Value, Written> {
+    let text = |field: &str| lease["metadata"][field].as_str().unwrap_or_default();
+    let (ns, uid, version) = (text("namespace"), text("uid"), text("resourceVersion"));
+    live.write(&Write::Delete { kind: kinds::LEASE, ns, name: NAME, uid, version }, false).await
 }
 
 async fn read(live: &Live, cluster: &Cluster) -> Result<Value, String> {
-    let fact = Fact::Whole { kind: kinds::LEASE, ns: cluster.ns.clone(), name: NAME.into() };
-    match live.fetch(&fact).await.map(|reading| reading.answer) {
-        Ok(Answer::Objects(mut objects)) if !objects.is_empty() => Ok(objects.remove(0)),
-        Ok(_) => Err(format!("another fix ended in {} at this moment: try again", cluster.ns)),
+    match fetch(live, &cluster.ns).await {
+        Ok(Some(lease)) => Ok(lease),
+        Ok(None) => Err(format!("another fix ended in {} at this moment: try again", cluster.ns)),
         Err(why) => Err(format!("the Lease that keeps two fixes apart cannot be read: {why}")),
     }
 }
@@ -147,6 +193,12 @@ impl Unrenewed {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn work_stops_well_before_the_lease_expires() {
+        assert!(is_safe_without_renewal(RENEW_AFTER * 4));
+        assert!(!is_safe_without_renewal(HELD_FOR - RENEW_AFTER));
+    }
 
     #[test]
     fn a_lease_is_held_until_its_time_is_over() {
