@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use rookdoctor::facts::Cluster;
 use rookdoctor::facts::live::{Live, Options, connect};
-use rookdoctor::fix::apply::Lease;
+use rookdoctor::fix::apply::{Lease, Unrenewed};
 use serde_json::Value;
 use tokio::runtime::Runtime;
 
@@ -76,4 +76,17 @@ fn a_lease_is_released_after_a_conflict_unless_another_holds_it() {
     setup.take(&live, "bob", &|_| true).unwrap();
     setup.runtime.block_on(lease.give_back(&live)).unwrap();
     assert_eq!(setup.stored().unwrap()["spec"]["holderIdentity"], "bob with fix 1");
+}
+
+#[test]
+fn a_new_guard_does_not_wait_for_a_lease_that_expired_long_ago() {
+    let setup = Setup::new();
+    let guard = || {
+        let unrenewed = Unrenewed::default();
+        setup.take(&setup.connect(), "guard", &|lease| unrenewed.is_over(lease)).map(drop)
+    };
+    setup.take(&setup.connect(), "ann", &|_| false).unwrap();
+    assert!(guard().unwrap_err().contains("another fix is under way"));
+    setup.double.advance(Duration::from_secs(14 * 60));
+    assert_eq!(guard(), Ok(()));
 }

@@ -42,7 +42,8 @@ impl Lease {
         let written = match live.write(&create, false).await {
             Err(Written::Conflict(_)) => {
                 let mut there = read(live, cluster).await?;
-                if let Some(holder) = holder(&there).filter(|_| !is_over(&there)) {
+                let is_free = is_abandoned(&there, live.now()) || is_over(&there);
+                if let Some(holder) = holder(&there).filter(|_| !is_free) {
                     return Err(format!("another fix is under way in {}: {holder}", cluster.ns));
                 }
                 there["spec"] = spec;
@@ -164,6 +165,16 @@ fn held_by(lease: &Value, now: Timestamp) -> Option<&str> {
     holder(lease).filter(|_| now.duration_since(renewed).as_secs() < seconds(lease).cast_signed())
 }
 
+/// Whether it expired so long ago that nobody needs to watch it first. The holder's clock may be wrong, so the times that
+/// the server itself stamps on the object count too, and a margin of `HELD_FOR` allows for skew between API servers.
+fn is_abandoned(lease: &Value, now: Timestamp) -> bool {
+    let updates = lease["metadata"]["managedFields"].as_array().into_iter().flatten().map(|entry| &entry["time"]);
+    let times = updates.chain([&lease["metadata"]["creationTimestamp"], &lease["spec"]["renewTime"]]);
+    let last = times.filter_map(|time| time.as_str()?.parse::<Timestamp>().ok()).max();
+    let limit = seconds(lease).saturating_add(HELD_FOR.as_secs());
+    last.is_some_and(|last| now.duration_since(last).as_secs() >= limit.cast_signed())
+}
+
 /// Whoever looks once judges a Lease by its time, and by what this machine knows of its holder. This process has the
 /// fix of this id to itself: another that held the Lease for it is dead.
 pub(super) fn is_dead(lease: &Value, now: Timestamp, journal: &Journal, id: &str) -> bool {
@@ -193,6 +204,16 @@ impl Unrenewed {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_holder_with_a_slow_clock_has_not_abandoned_its_lease() {
+        let at = |text: &str| -> Timestamp { text.parse().unwrap() };
+        let lease = json!({"metadata": {"managedFields": [{"time": "2026-01-01T00:00:00Z"}]},
+            "spec": {"leaseDurationSeconds": 60, "renewTime": "2001-01-01T00:00:00.000000Z"}});
+        assert!(!is_abandoned(&lease, at("2026-01-01T00:02:59Z")));
+        assert!(is_abandoned(&lease, at("2026-01-01T00:03:00Z")));
+        assert!(!is_abandoned(&json!({}), at("2026-01-01T00:02:00Z")));
+    }
 
     #[test]
     fn work_stops_well_before_the_lease_expires() {
