@@ -3,6 +3,7 @@
 //! Every request is bounded in time and size and counted; what may heal within a second is tried again. Whatever
 //! fails becomes a reason ([`Why`]), never an empty answer.
 
+mod aging;
 mod api;
 mod climb;
 mod connect;

@@ -10,7 +10,7 @@ use axum::extract::ws::{Message, WebSocket, WebSocketUpgrade};
 use axum::extract::{FromRequestParts, Request};
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use rookdoctor::facts::live::{ConnectError, Live, Options, connect, connect_to_read, several};
+use rookdoctor::facts::live::{ConnectError, Followed, Live, Options, connect, connect_to_read, several};
 use rookdoctor::facts::{Answer, CephCommand, Cluster, Fact, Select, Source, Why, kinds};
 use serde_json::{Value, json};
 
@@ -699,4 +699,24 @@ async fn what_an_external_user_may_not_ask_is_not_offered() {
         probe.starts_with("sh -c conf=\"$1\"; shift;"),
         "the user is read from the operator's configuration: {probe}"
     );
+}
+
+#[tokio::test]
+async fn a_watched_row_ages_while_nothing_changes() {
+    let server = Server::start(|asked| match asked.get("watch") {
+        "true" => Reply::Text(200, String::new()),
+        _ => {
+            let columns = ["Name", "Restarts", "Age"].map(|name| json!({"name": name}));
+            let rows = json!([{"cells": ["a", "1 (3s ago)", "3s"]}]);
+            let metadata = json!({"resourceVersion": "7"});
+            Reply::Json(200, json!({"kind": "Table", "metadata": metadata, "columnDefinitions": columns, "rows": rows}))
+        }
+    })
+    .await;
+    let followed = Followed::new(live(&server).await);
+    let fact = Fact::Rows { kind: kinds::POD, ns: "rook-ceph".into(), label: String::new() };
+    followed.fetch(&fact).await.unwrap();
+    tokio::time::sleep(Duration::from_millis(1100)).await;
+    let Answer::Rows(table) = followed.fetch(&fact).await.unwrap().answer else { panic!("a table") };
+    assert!(table.cells[0][1] != "1 (3s ago)" && table.cells[0][2] != "3s", "{:?}", table.cells);
 }

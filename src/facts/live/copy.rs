@@ -1,10 +1,12 @@
 //! A list as it was read, and what a watch has told since.
 
 use std::collections::BTreeMap;
+use std::time::Instant;
 
 use serde::Deserialize;
 use serde_json::Value;
 
+use super::aging::Received;
 use crate::facts::{Answer, Table};
 
 /// One line of a watch.
@@ -38,8 +40,8 @@ pub(super) struct Copy {
 
 #[derive(Clone, Debug)]
 enum Items {
-    /// Rows by the name in them.
-    Rows { columns: Vec<String>, rows: BTreeMap<String, Vec<Value>> },
+    /// Rows by the name in them, each with the time at which it was received.
+    Rows { columns: Vec<String>, rows: BTreeMap<String, (Vec<Value>, Instant)> },
     /// Objects by namespace and name.
     Objects(BTreeMap<(String, String), Value>),
 }
@@ -47,7 +49,8 @@ enum Items {
 impl Copy {
     pub fn of_table(table: Table, version: String) -> Self {
         let Table { columns, cells } = table;
-        let rows = cells.into_iter().map(|cells| (name(&columns, &cells), cells)).collect();
+        let now = Instant::now();
+        let rows = cells.into_iter().map(|cells| (name(&columns, &cells), (cells, now))).collect();
         Self { items: Items::Rows { columns, rows }, version }
     }
 
@@ -55,12 +58,13 @@ impl Copy {
         Self { items: Items::Objects(objects.into_iter().map(|object| (place(&object), object)).collect()), version }
     }
 
-    pub fn answer(&self) -> Answer {
+    pub fn received(&self) -> Received {
         match &self.items {
             Items::Rows { columns, rows } => {
-                Answer::Rows(Table { columns: columns.clone(), cells: rows.values().cloned().collect() })
+                let (cells, times) = rows.values().cloned().unzip();
+                Received { reading: Answer::Rows(Table { columns: columns.clone(), cells }).into(), times }
             }
-            Items::Objects(objects) => Answer::Objects(objects.values().cloned().collect()),
+            Items::Objects(objects) => Received::now(Answer::Objects(objects.values().cloned().collect()).into()),
         }
     }
 
@@ -92,7 +96,7 @@ impl Copy {
                 for row in object["rows"].as_array().into_iter().flatten() {
                     let cells = row["cells"].as_array().cloned().unwrap_or_default();
                     let name = name(columns, &cells);
-                    if is_gone { drop(rows.remove(&name)) } else { drop(rows.insert(name, cells)) }
+                    if is_gone { drop(rows.remove(&name)) } else { drop(rows.insert(name, (cells, Instant::now()))) }
                 }
             }
         }
@@ -144,7 +148,7 @@ mod tests {
         // The row of a bookmark is nobody's.
         assert_eq!(pods.take(event("BOOKMARK", row("12", Value::Null, json!(["", "0/0"])))), Told::Nothing);
         assert_eq!(pods.version, "12");
-        let Answer::Rows(table) = pods.answer() else { panic!("a table") };
+        let Answer::Rows(table) = pods.received().reading.answer else { panic!("a table") };
         assert_eq!(table.cells, [[json!("a"), json!("1/1")], [json!("c"), json!("0/1")]]);
     }
 
@@ -164,7 +168,7 @@ mod tests {
         let mut list = Copy::of_objects(vec![object("a", "1", "old"), object("b", "2", "old")], "3".into());
         list.take(event("MODIFIED", object("b", "4", "new")));
         list.take(event("DELETED", object("a", "5", "old")));
-        let Answer::Objects(objects) = list.answer() else { panic!("objects") };
+        let Answer::Objects(objects) = list.received().reading.answer else { panic!("objects") };
         assert_eq!((objects, list.version.as_str()), (vec![object("b", "4", "new")], "5"));
     }
 }

@@ -15,6 +15,7 @@ use tokio::sync::watch::Sender;
 use tokio::task::JoinSet;
 
 use super::Live;
+use super::aging::Received;
 use super::api::{Failure, PLAIN, spread};
 use super::copy::{Copy, Event, Told};
 use super::lists::TABLE;
@@ -61,7 +62,7 @@ struct Shared {
 
 /// What is known of one fact.
 struct Known {
-    answer: Sender<Option<Result<Reading, Why>>>,
+    answer: Sender<Option<Result<Received, Why>>>,
     /// When it was last asked for, if it cannot be watched.
     asked: Mutex<Option<Instant>>,
 }
@@ -128,7 +129,7 @@ impl Followed {
             }
         } else if self.is_due(&fact, known) {
             self.spawn(async move {
-                let answer = shared.read(&fact).await;
+                let answer = shared.read(&fact).await.map(Received::now);
                 kept.answer.send_replace(Some(answer));
                 shared.changes.send_modify(|count| *count += 1);
             });
@@ -146,7 +147,11 @@ impl Followed {
             (Some(Err(_)), _) => FAILED,
             (Some(Ok(_)), Fact::Ceph { .. }) => Duration::from_secs(self.shared.ceph.load(Ordering::Relaxed)),
             // What is served only grows, and what matters is there already.
-            (Some(Ok(Reading { answer: Answer::Kinds(kinds), .. })), _) if serves_rook(kinds) => SETTLED,
+            (Some(Ok(Received { reading: Reading { answer: Answer::Kinds(kinds), .. }, .. })), _)
+                if serves_rook(kinds) =>
+            {
+                SETTLED
+            }
             (Some(Ok(_)), Fact::Discovery) => CEPH,
             (Some(Ok(_)), _) => OTHERS,
         };
@@ -177,7 +182,7 @@ impl Source for Followed {
         async {
             let mut answers = self.known(fact).answer.subscribe();
             match tokio::time::timeout(FIRST, answers.wait_for(Option::is_some)).await {
-                Ok(Ok(answer)) => answer.clone().unwrap_or(Err(Why::Timeout)),
+                Ok(Ok(answer)) => answer.clone().unwrap_or(Err(Why::Timeout)).map(|it| it.at(Instant::now())),
                 _ => Err(Why::Timeout),
             }
         }
@@ -246,7 +251,7 @@ impl Follower {
             let live = self.shared.live();
             match list(&live, &self.fact).await {
                 Ok((copy, path)) => {
-                    self.tell(Ok(copy.answer().into()));
+                    self.tell(Ok(copy.received()));
                     if let End::Refused = self.stay(&live, copy, &path).await {
                         tokio::time::sleep(spread(UNWATCHED)).await;
                     }
@@ -321,7 +326,7 @@ impl Follower {
                 Err(_) => return End::Lost,
             };
             match event.map(|event| copy.take(event)) {
-                Ok(Told::Changed) => self.tell(Ok(copy.answer().into())),
+                Ok(Told::Changed) => self.tell(Ok(copy.received())),
                 Ok(Told::Nothing) => {}
                 Ok(Told::TooOld) => return End::TooOld,
                 // Half a line is what a cut connection leaves.
@@ -330,7 +335,7 @@ impl Follower {
         }
     }
 
-    fn tell(&self, answer: Result<Reading, Why>) {
+    fn tell(&self, answer: Result<Received, Why>) {
         self.is_lost(false);
         self.known.answer.send_replace(Some(answer));
         self.shared.changes.send_modify(|count| *count += 1);
