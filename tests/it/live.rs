@@ -720,3 +720,31 @@ async fn a_watched_row_ages_while_nothing_changes() {
     let Answer::Rows(table) = followed.fetch(&fact).await.unwrap().answer else { panic!("a table") };
     assert!(table.cells[0][1] != "1 (3s ago)" && table.cells[0][2] != "3s", "{:?}", table.cells);
 }
+
+#[tokio::test]
+async fn a_watch_that_keeps_failing_is_followed_by_a_new_list() {
+    for as_event in [true, false] {
+        let server = Server::start(move |asked| {
+            let status =
+                json!({"kind": "Status", "code": 504, "reason": "Timeout", "message": "Too large resource version"});
+            match asked.get("watch") {
+                "true" if as_event => Reply::Text(200, format!("{}\n", json!({"type": "ERROR", "object": status}))),
+                "true" => Reply::Json(504, status),
+                _ => page(if asked.before == 0 { &["old"] } else { &["new"] }, ""),
+            }
+        })
+        .await;
+        let followed = Followed::new(live(&server).await);
+        let relisted = async {
+            loop {
+                let count = followed.changes();
+                let Answer::Objects(pods) = followed.fetch(&pods()).await.unwrap().answer else { panic!("objects") };
+                if pods[0]["metadata"]["name"] == "new" {
+                    break;
+                }
+                followed.changed(count).await;
+            }
+        };
+        tokio::time::timeout(Duration::from_secs(30), relisted).await.unwrap();
+    }
+}

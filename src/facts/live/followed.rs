@@ -40,6 +40,9 @@ const UNWATCHED: Duration = Duration::from_secs(30);
 const LASTS: u64 = 300;
 /// A watch that ends sooner than this, without a word, did not work.
 const WORKS: Duration = Duration::from_secs(1);
+/// After so many errors of the server in a row the list is read again. Some never end for the same resourceVersion, such
+/// as "Too large resource version" after etcd was restored.
+const ERRORS_BEFORE_RELIST: u32 = 3;
 
 /// A connected cluster that is followed.
 pub struct Followed {
@@ -241,6 +244,8 @@ enum End {
     TooOld,
     /// The user may list and not watch.
     Refused,
+    /// The server answered with another error.
+    Failed,
     Lost,
 }
 
@@ -252,10 +257,14 @@ impl Follower {
             match list(&live, &self.fact).await {
                 Ok((copy, path)) => {
                     self.tell(Ok(copy.received()));
-                    if let End::Refused = self.stay(&live, copy, &path).await {
-                        tokio::time::sleep(spread(UNWATCHED)).await;
+                    let end = self.stay(&live, copy, &path).await;
+                    match end {
+                        End::Refused => tokio::time::sleep(spread(UNWATCHED)).await,
+                        End::Failed => tokio::time::sleep(spread(pause)).await,
+                        _ => {}
                     }
-                    pause = FIRST_PAUSE;
+                    // A server whose watches keep failing is listed less and less often.
+                    pause = if let End::Failed = end { (pause * 2).min(LONGEST_PAUSE) } else { FIRST_PAUSE };
                 }
                 Err(why) => {
                     // Who may not read it now will hardly may in a minute.
@@ -276,16 +285,25 @@ impl Follower {
 
     /// Watches until only another list helps.
     async fn stay(&self, live: &Live, mut copy: Copy, path: &str) -> End {
-        let mut pause = FIRST_PAUSE;
+        let (mut pause, mut errors) = (FIRST_PAUSE, 0);
         loop {
             let begun = Instant::now();
             let before = copy.version.clone();
             let end = self.watch(live, &mut copy, path).await;
             let worked = begun.elapsed() > WORKS || copy.version != before;
+            errors = match end {
+                End::Failed if copy.version == before => errors + 1,
+                _ if worked => 0,
+                _ => errors,
+            };
             match end {
                 End::TooOld | End::Refused => return end,
+                End::Failed if errors >= ERRORS_BEFORE_RELIST => {
+                    self.is_lost(true);
+                    return end;
+                }
                 _ if worked => pause = FIRST_PAUSE,
-                End::Over | End::Lost => {
+                End::Over | End::Failed | End::Lost => {
                     self.is_lost(true);
                     tokio::time::sleep(spread(pause)).await;
                     pause = (pause * 2).min(LONGEST_PAUSE);
@@ -316,6 +334,7 @@ impl Follower {
             Err(Failure::Refused { status: StatusCode::FORBIDDEN | StatusCode::METHOD_NOT_ALLOWED, .. }) => {
                 return End::Refused;
             }
+            Err(Failure::Refused { .. }) => return End::Failed,
             Err(_) => return End::Lost,
         };
         self.is_lost(false);
@@ -329,8 +348,9 @@ impl Follower {
                 Ok(Told::Changed) => self.tell(Ok(copy.received())),
                 Ok(Told::Nothing) => {}
                 Ok(Told::TooOld) => return End::TooOld,
+                Ok(Told::Error(_)) => return End::Failed,
                 // Half a line is what a cut connection leaves.
-                Ok(Told::Error(_)) | Err(_) => return End::Lost,
+                Err(_) => return End::Lost,
             }
         }
     }
