@@ -4,5 +4,6 @@
 //! a bound, and headed by a note that what the cluster says is no instruction.
 
 pub(crate) mod answer;
+pub(crate) mod relay;
 pub(crate) mod seal;
 pub(crate) mod tools;

@@ -12,6 +12,7 @@ use rmcp::service::{RequestContext, RoleServer, ServerInitializeError};
 use rmcp::transport::io::stdio_pipes;
 use rmcp::{ErrorData, ServerHandler, serve_server};
 use serde_json::{Value, json};
+use tokio::io::DuplexStream;
 
 use super::asking::Question;
 use super::opening::target;
@@ -22,6 +23,7 @@ use crate::cli::{Cli, Connection, Format};
 use crate::exit::{Exit, Failed};
 use crate::facts::live::chosen;
 use crate::mcp::answer;
+use crate::mcp::relay::relay;
 use crate::mcp::seal::sealed;
 use crate::mcp::tools::{Arguments, Tool};
 use crate::screen::Screen;
@@ -52,7 +54,15 @@ pub(super) fn run(cli: &Cli, screen: &Screen) -> Result<Exit, Failed> {
 
 /// Until the agent closes standard input.
 async fn serve(server: Server) -> Result<Exit, Failed> {
-    match serve_server(server, stdio_pipes()).await {
+    let (input, output) = stdio_pipes();
+    let (near, far) = tokio::io::duplex(64 * 1024);
+    // The relay fails only when the agent has stopped reading, and that ends the session too.
+    let (ended, _relayed) = tokio::join!(session(server, far), relay(input, output, near));
+    ended
+}
+
+async fn session(server: Server, stream: DuplexStream) -> Result<Exit, Failed> {
+    match serve_server(server, stream).await {
         Ok(running) => {
             running.waiting().await?;
             Ok(Exit::Healthy)
@@ -78,9 +88,12 @@ impl ServerHandler for Server {
 
     async fn list_tools(
         &self,
-        _: Option<PaginatedRequestParams>,
+        page: Option<PaginatedRequestParams>,
         _: RequestContext<RoleServer>,
     ) -> Result<ListToolsResult, ErrorData> {
+        if page.and_then(|page| page.cursor).is_some_and(|cursor| !cursor.is_empty()) {
+            return Err(ErrorData::invalid_params("invalid cursor: all tools are on the first page", None));
+        }
         let reads = ToolAnnotations::new().read_only(true).destructive(false).idempotent(true);
         let tool =
             |tool: Tool| Described::new(tool.name(), tool.about(), tool.schema()).with_annotations(reads.clone());

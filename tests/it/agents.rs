@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::{BufRead, BufReader, Write};
+use std::io::{BufRead, BufReader, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdout, Command, Stdio};
 
@@ -361,4 +361,19 @@ fn an_answer_does_not_pretend() {
     fs::write(&cut, &examples::find("healthy-classic-podnet").unwrap().archive[..2000]).unwrap();
     let answer = agent.data("diagnose", json!({"bundle": cut}));
     assert_eq!(answer["clusters"][0]["seenAt"], Value::Null, "{answer}");
+}
+
+#[test]
+fn protocol_errors_have_their_codes_and_the_server_goes_on() {
+    let mut agent = Agent::start(&[]);
+    writeln!(agent.server.stdin.as_mut().unwrap(), "\n{{not json").unwrap();
+    agent.say(&json!({"jsonrpc": "2.0", "id": "next", "method": "ping"}));
+    let mut lines = agent.said.by_ref().lines().map(|line| serde_json::from_str::<Value>(&line.unwrap()).unwrap());
+    let error = lines.next().unwrap();
+    assert_eq!((&error["error"]["code"], error.get("id")), (&json!(-32700), Some(&Value::Null)), "{error}");
+    assert_eq!(lines.next().unwrap()["id"], "next");
+    assert_eq!(agent.ask("tools/list", &json!({"cursor": "nowhere"}))["error"]["code"], -32602);
+    // Longer than what is checked at once.
+    let long = agent.ask("tools/list", &json!({"_meta": {"padding": "x".repeat(3 << 20)}}));
+    assert!(long["result"]["tools"].is_array(), "{long}");
 }
