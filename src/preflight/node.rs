@@ -54,11 +54,12 @@ pub async fn ask_node(source: &dyn Source, scope: &Scope, node: &str) -> anyhow:
                 state(&diagnosis, node, &mut answer);
                 lost(cluster, &loss, &mut answer);
                 let there = ask(&kept, cluster, scope.timeout, |facts| there(facts, node)).await;
+                let osds = there.as_ref().map(|there| there.osds.clone()).unwrap_or_default();
                 match there {
                     Ok(there) => there.tell(cluster, &loss, node, &mut answer),
                     Err(gap) => answer.blind.push(words(gap)),
                 }
-                steps(cluster, node, &mut answer);
+                steps(cluster, node, &osds, &mut answer);
             }
             Ok(Trace::Nothing { near, blind: None }) => {
                 anyhow::bail!("no node is called \"{node}\"{}", lookup::hint(&near));
@@ -125,6 +126,8 @@ fn lost(cluster: &Cluster, loss: &Loss, answer: &mut Answer) {
 
 /// What runs on the node, beside the volumes.
 struct There {
+    /// All OSDs of the node, running or not.
+    osds: BTreeSet<i64>,
     /// Ceph's own word, which only a live cluster has.
     refusal: Option<String>,
     /// That allow no pod to go.
@@ -141,10 +144,17 @@ struct There {
 fn there(facts: &Facts<'_>, node: &str) -> Result<There, Gap> {
     let mut asking = Asking::default();
     let mut blind = Vec::new();
-    let osds = asking.ask(facts.osd_pods()).unwrap_or_default();
-    let osds = osds.iter().filter(|row| row.node == node && row.is_well());
-    let osds: Vec<i64> = osds.filter_map(|row| row.daemon_id("rook-ceph-osd-")?.parse().ok()).collect();
-    let asked = if osds.is_empty() { Ok(None) } else { facts.ok_to_stop(&osds).map(Some) };
+    let rows = asking.ask(facts.osd_pods()).unwrap_or_default();
+    let here = || rows.iter().filter(|row| row.node == node && !row.is_replaced());
+    let id = |row: &PodRow| row.daemon_id("rook-ceph-osd-")?.parse::<i64>().ok();
+    let running: Vec<i64> = here().filter(|row| row.is_well()).filter_map(id).collect();
+    let mut osds: BTreeSet<i64> = here().filter_map(id).collect();
+    // An OSD whose pod is evicted already is still below its host in the CRUSH map.
+    if let Ok(tree) = asking.ask(facts.osd_tree()) {
+        let host = crush_name(node);
+        osds.extend(tree.nodes.iter().map(|it| it.id).filter(|id| *id >= 0 && tree.host_of(*id) == Some(&host)));
+    }
+    let asked = if running.is_empty() { Ok(None) } else { facts.ok_to_stop(&running).map(Some) };
     let asked = match asked {
         // A recording cannot hold the answer; the placement groups tell there.
         Err(Gap::Unknown(unknown)) if unknown.why == Why::NotCaptured => None,
@@ -195,7 +205,7 @@ fn there(facts: &Facts<'_>, node: &str) -> Result<There, Gap> {
         (left, pods.len())
     });
     asking.end()?;
-    Ok(There { refusal, budgets, alone, machines, ovn, blind })
+    Ok(There { osds, refusal, budgets, alone, machines, ovn, blind })
 }
 
 /// `myfs`, where all daemons of it that are well run on this node.
@@ -248,11 +258,13 @@ impl There {
     }
 }
 
-/// The order of the work. Rook sets noout for the node that is drained by itself, for half an hour.
-fn steps(cluster: &Cluster, node: &str, answer: &mut Answer) {
-    let host = crush_name(node);
-    let noout = |verb: &str| ceph_command(cluster, &format!("osd {verb}-group noout {host}"));
-    if !cluster.external {
+/// The order of the work. Rook sets noout on the failure domain that is drained, for half an hour, and otherwise removes
+/// the flag from it, whoever set it (`clusterdisruption/osd.go`, `updateNoout`). It leaves the flags of single OSDs alone.
+fn steps(cluster: &Cluster, node: &str, osds: &BTreeSet<i64>, answer: &mut Answer) {
+    let names: Vec<String> = osds.iter().map(|id| format!("osd.{id}")).collect();
+    let noout = |verb: &str| ceph_command(cluster, &format!("osd {verb}-group noout {}", names.join(" ")));
+    let has_osds = !cluster.external && !osds.is_empty();
+    if has_osds {
         answer.before.push(Step::new(
             say!("if it is away for more than half an hour, keep Ceph from moving its data"),
             [noout("set")],
@@ -261,7 +273,7 @@ fn steps(cluster: &Cluster, node: &str, answer: &mut Answer) {
     let drain = format!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data");
     answer.before.push(Step::new(say!("drain it, and let the drain end before it goes down"), [drain]));
     answer.after.push(Step::new(say!("uncordon the node"), [format!("kubectl uncordon {node}")]));
-    if !cluster.external {
+    if has_osds {
         answer.after.push(Step::new(say!("take the flag back, if it was set"), [noout("unset")]));
     }
     answer.after.push(Step::new(

@@ -9,7 +9,7 @@ use rookdoctor::facts::archive::Tree;
 use rookdoctor::preflight::aim::{Aim, To};
 use rookdoctor::preflight::install::ask_install;
 use rookdoctor::preflight::upgrade::ask_upgrade;
-use rookdoctor::preflight::{Answer, May, files, manifests};
+use rookdoctor::preflight::{Answer, May, Step, files, manifests};
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -324,6 +324,20 @@ fn a_node_may_go_down_while_the_others_hold() {
     // Its only gateway starts elsewhere: that is worth knowing, and no reason to stay.
     let answer = node(support::base("healthy-classic-podnet"), "birch-w1").unwrap();
     assert_eq!(answer.reasons[0].check, Some(("CEPH012", "rgw-down")));
+}
+
+/// All commands of these steps, one a line.
+fn commands(steps: &[Step]) -> String {
+    steps.iter().flat_map(|step| step.commands.clone()).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn noout_is_set_on_osds_because_rook_removes_it_from_hosts() {
+    let answer = node(support::base("healthy-classic-podnet"), "birch-w1").unwrap();
+    assert!(commands(&answer.before).contains("osd set-group noout osd.0 osd.3 --conf"), "{answer:?}");
+    assert!(commands(&answer.after).contains("osd unset-group noout osd.0 osd.3 --conf"), "{answer:?}");
+    let without_osds = node(support::base("healthy-multus-kubeovn"), "elm-m1").unwrap();
+    assert!(!commands(&without_osds.before).contains("noout"), "{without_osds:?}");
 }
 
 #[test]
