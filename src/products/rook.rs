@@ -21,6 +21,8 @@ pub(crate) const FEW_DAEMONS: &str =
 /// where the ceph-csi-operator became the default (`deploy/examples`; Upgrade/rook-upgrade).
 const COMMON: [&str; 2] = ["crds.yaml", "common.yaml"];
 const CSI: &str = "csi-operator.yaml";
+/// The roles that `spec.monitoring.enabled` needs.
+pub(crate) const MONITORING_RBAC: &str = "monitoring/rbac.yaml";
 
 /// Applies these manifests of a release (`v1.18.3`), for the namespaces at hand. The CRDs are too large for the annotation
 /// of an ordinary apply.
@@ -34,7 +36,22 @@ pub(crate) fn apply(release: &str, ns: &str, operator_ns: &str) -> Vec<String> {
 pub(crate) fn apply_file(file: &str, release: &str, ns: &str, operator_ns: &str) -> String {
     let base = format!("https://raw.githubusercontent.com/rook/rook/{release}/deploy/examples");
     let names = format!("-e 's/: .* # namespace:operator/: {operator_ns}/' -e 's/: .* # namespace:cluster/: {ns}/'");
-    format!("curl -sSf {base}/{file} | sed {names} | kubectl apply --server-side --force-conflicts -f -")
+    let is_default = ns == "rook-ceph" && operator_ns == ns;
+    let markers = if is_default { "" } else { missing_markers(file, release) };
+    format!("curl -sSf {base}/{file} | sed {markers}{names} | kubectl apply --server-side --force-conflicts -f -")
+}
+
+/// Expressions for `sed` that add the `# namespace:` markers which a file lacks: `csi-operator.yaml` before v1.19.3, and
+/// `monitoring/rbac.yaml` before 1.13, in which only the ServiceAccount `rook-ceph-system` is in the operator's namespace.
+fn missing_markers(file: &str, release: &str) -> &'static str {
+    let is_before = |fixed| minor(release).is_none_or(|release| release < fixed);
+    match file {
+        CSI if is_before((1, 20)) => "-e 's/ namespace: rook-ceph$/& # namespace:operator/' ",
+        MONITORING_RBAC if is_before((1, 13)) => {
+            "-e '/ name: rook-ceph-system$/{n;s/: rook-ceph$/& # namespace:operator/;}' -e 's/ namespace: rook-ceph$/& # namespace:cluster/' "
+        }
+        _ => "",
+    }
 }
 
 /// Upgrades the chart of the operator. The values that a user set stay, and those that the chart itself had before do
@@ -79,4 +96,30 @@ pub(crate) const MOVES: &[((u32, u32), Words)] = &[
 /// Whether a release has to come to its newest patch before the next minor one: 1.20 wants 1.19.5 or later.
 pub(crate) fn must_be_newest(from: Release, to: (u32, u32)) -> bool {
     to >= (1, 20) && ((1, 19, 0)..(1, 19, 5)).contains(&from)
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use std::process::Command;
+
+    use super::*;
+
+    /// What the `sed` of the printed command makes of a manifest.
+    fn rewritten(file: &str, release: &str, ns: &str, manifest: &str) -> String {
+        let command = apply_file(file, release, ns, "operators");
+        let script = format!("printf %s \"$0\" | {}", command.split(" | ").nth(1).unwrap());
+        String::from_utf8(Command::new("sh").args(["-c", &script, manifest]).output().unwrap().stdout).unwrap()
+    }
+
+    #[test]
+    fn namespaces_without_a_marker_are_replaced_too() {
+        let csi = "  namespace: rook-ceph\n  namespace: rook-ceph # namespace:operator\n  name: rook-ceph\n";
+        let expected = "  namespace: operators\n  namespace: operators\n  name: rook-ceph\n";
+        assert_eq!(rewritten(CSI, "v1.18.11", "storage", csi), expected);
+        let rbac = "  namespace: rook-ceph\n  name: rook-ceph-system\n  namespace: rook-ceph\n";
+        for ns in ["storage", "rook-ceph"] {
+            let expected = format!("  namespace: {ns}\n  name: rook-ceph-system\n  namespace: operators\n");
+            assert_eq!(rewritten(MONITORING_RBAC, "v1.12.11", ns, rbac), expected);
+        }
+    }
 }
