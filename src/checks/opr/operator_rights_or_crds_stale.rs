@@ -103,7 +103,7 @@ fn monitoring(cluster: &Cluster, operator: Option<&Deployment>) -> Remedy {
         None => Remedy::proved(say!(
             "apply monitoring/rbac.yaml of the operator's release, or switch monitoring off in the CephCluster: it asks for monitoring, and only that file holds the rights for it"
         ))
-        .command(rook::apply_file("monitoring/rbac.yaml", version, ns, operator_ns)),
+        .command(rook::apply_file(rook::MONITORING_RBAC, version, ns, operator_ns)),
     };
     let off = r#"{"spec":{"monitoring":{"enabled":false}}}"#;
     remedy.later("or, without monitoring", &format!("kubectl -n {ns} patch cephcluster {name} --type merge -p '{off}'"))
@@ -118,8 +118,13 @@ fn remedy(ns: &str, operator_ns: &str, operator: Option<&Deployment>) -> Remedy 
     if let Some(release) = operator.and_then(helm_release) {
         let remedy = Remedy::proved(say!("upgrade the chart to {}: the image alone is not enough", version))
             .command(rook::upgrade_chart(release, operator_ns, version));
-        let drivers = rook::minor(version).is_some_and(|version| version >= (1, 20));
-        return if drivers { remedy.command(ceph_csi::install_drivers(operator_ns, version)) } else { remedy };
+        if rook::minor(version).is_none_or(|version| version < (1, 20)) {
+            return remedy;
+        }
+        return remedy.later("if the release ceph-csi-drivers exists", &ceph_csi::upgrade_drivers(operator_ns)).later(
+            "if it does not, with the driver names that your StorageClasses use",
+            &ceph_csi::install_drivers(operator_ns, version),
+        );
     }
     let remedy = Remedy::proved(say!("apply the CRDs and common resources of {}, the operator's version", version));
     rook::apply(version, ns, operator_ns).into_iter().fold(remedy, Remedy::command)
