@@ -4,7 +4,7 @@
 //!   `holes` what is not filled in.
 //! - `node`: whether a node may go down.
 //! - `install`: whether a cluster is ready for Rook; `disks` tells which disks are blank.
-//! - `upgrade`: the way between two releases; `aim` is where to.
+//! - `upgrade`: the way between two releases; `aim` is where to, `installation` has the commands.
 //! - `planned`: what the checks see only once daemons run, asked of those to come.
 //! - `human`, `formats`: the answer for people and for programs.
 
@@ -16,6 +16,7 @@ mod formats;
 mod holes;
 mod human;
 pub mod install;
+mod installation;
 pub mod manifests;
 pub mod node;
 mod planned;

@@ -3,26 +3,25 @@
 use serde_json::{Value, json};
 
 use super::aim::Aim;
+use super::installation::Installation;
 use super::{About, Answer, Reason, Step};
 use crate::check::{Check, ObjectRef, Text};
 use crate::checks::ceph::{insecure_auth, mgr_down, pgs_damaged, pgs_degraded, pgs_unavailable};
+use crate::checks::img::toolbox_stale::toolbox;
 use crate::checks::img::{Release, known_bad_version, release, running, upgrade_blocked};
 use crate::checks::mon::{all_mons_down, mon_out_of_quorum, quorum_lost};
 use crate::checks::node::node_not_ready;
-use crate::checks::opr::operator_rights_or_crds_stale::helm_release;
 use crate::checks::opr::version_unsupported::{self, Version, is_older, needs};
-use crate::checks::opr::{OPERATOR, operator, operator_down};
+use crate::checks::opr::{operator, operator_down};
 use crate::checks::osd::osd_down;
 use crate::diagnosis::{Scope, Status, ask, diagnose};
 use crate::facts::laid::{Kept, Laid};
-use crate::facts::{Cluster, Facts, Gap, Source, kinds};
+use crate::facts::{Facts, Gap, Select, Source, kinds};
 use crate::lang::listed;
-use crate::objects::kube::Deployment;
+use crate::objects::ceph_csi::Driver;
 use crate::objects::rook::CephCluster;
 use crate::products::ceph::{MAJORS_AT_ONCE, switches_module_off};
-use crate::products::ceph_csi;
-use crate::products::rook::{MOVES, apply, first_to_run, minor, must_be_newest, upgrade_chart};
-use crate::shell::quoted;
+use crate::products::rook::{MOVES, first_to_run, minor, must_be_newest};
 use crate::trace::Asking;
 use crate::{plural, say};
 
@@ -109,9 +108,7 @@ async fn known_bad(
 
 /// What runs, and where it goes.
 struct Way<'f> {
-    cluster: &'f Cluster,
-    object: &'f CephCluster,
-    operator: &'f Deployment,
+    installed: Installation<'f>,
     rook: Version,
     ceph: Option<Release>,
 }
@@ -121,6 +118,14 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
     let mut asking = Asking::default();
     let read = (asking.ask(facts.ceph_cluster()), asking.ask(operator(facts)));
     let (nodes, pools, osds) = (asking.ask(facts.nodes()), asking.ask(facts.pools()), asking.ask(facts.osd_pods()));
+    let cluster = facts.cluster()?;
+    let whole = asking.ask(facts.whole(kinds::CEPH_CLUSTER, &cluster.ns, &cluster.name));
+    let toolbox = if aim.ceph.is_some() { asking.ask(toolbox(facts)) } else { Ok(None) };
+    let needs_drivers = aim.rook.as_deref().and_then(minor).is_some_and(|to| to >= (1, 20));
+    let drivers = match needs_drivers.then(|| facts.list::<Driver>(Some(&cluster.operator_ns), Select::all())) {
+        None | Some(Err(Gap::NotInstalled(_))) => Ok(&[][..]),
+        Some(read) => asking.ask(read),
+    };
     asking.end()?;
     let (Ok(object), Ok(Some(operator))) = read else {
         answer.blind.push(say!("the operator, and so the release of Rook, was not seen"));
@@ -130,8 +135,19 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
         answer.blind.push(say!("the image of the operator does not say the release of Rook"));
         return Ok(answer);
     };
-    let cluster = facts.cluster()?;
-    let way = Way { cluster, object, operator, rook, ceph: running(object).first().copied() };
+    // These only complete the steps, and never speak against the upgrade.
+    let whole = whole.map_err(|why| answer.notes.push(say!("whether monitoring is enabled: {}", why)));
+    let toolbox = toolbox.map_err(|why| answer.notes.push(say!("whether there is a toolbox to upgrade: {}", why)));
+    let drivers = drivers.map_err(|why| answer.notes.push(say!("the names of the CSI drivers: {}", why)));
+    let installed = Installation {
+        cluster,
+        object,
+        operator,
+        toolbox: toolbox.unwrap_or_default(),
+        drivers: drivers.unwrap_or_default().iter().map(|driver| driver.metadata.name.as_str()).collect(),
+        has_monitoring: whole.unwrap_or_default().is_some_and(|it| it["spec"]["monitoring"]["enabled"] == true),
+    };
+    let way = Way { installed, rook, ceph: running(object).first().copied() };
     let to = aim.rook.as_deref().and_then(minor).unwrap_or(rook);
     if let Some(target) = &aim.rook {
         way.to_rook(target, to, &mut answer);
@@ -188,7 +204,7 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
 
 impl Way<'_> {
     fn reason(&self, check: &'static Check, summary: Text) -> Reason {
-        Reason::of(check, Some(&ObjectRef::cluster(self.cluster)), summary)
+        Reason::of(check, Some(&ObjectRef::cluster(self.installed.cluster)), summary)
     }
 
     /// One minor release after the other, as each migrates what the one before it left.
@@ -199,7 +215,7 @@ impl Way<'_> {
             answer.reasons.push(self.reason(&version_unsupported::CHECK, summary));
             return;
         }
-        let patch = self.operator.image_tag().and_then(release);
+        let patch = self.installed.operator.image_tag().and_then(release);
         let from = self.rook.1 + u32::from(!patch.is_some_and(|it| must_be_newest(it, to)));
         let between = (from..to.1).filter(|_| to.0 == self.rook.0);
         for step in between {
@@ -208,7 +224,7 @@ impl Way<'_> {
                 [],
             ));
         }
-        answer.before.push(Step::new(say!("upgrade Rook to {}", target), self.commands(target)));
+        answer.before.extend(self.installed.upgrade_rook(target, Some(&self.installed.object.spec.ceph_version.image)));
         answer.notes.extend(MOVES.iter().filter(|(at, _)| self.rook < *at && *at <= to).map(|(_, text)| text()));
         // Ceph comes first where the new Rook refuses what runs.
         let needed = needs(target).map(|(_, ceph)| ceph);
@@ -218,22 +234,6 @@ impl Way<'_> {
                 say!("Rook {} refuses Ceph before {}, and {} runs: upgrade Ceph first", target, written(needed), runs);
             answer.reasons.push(self.reason(&version_unsupported::CHECK, summary));
         }
-    }
-
-    fn commands(&self, target: &str) -> Vec<String> {
-        let (ns, operator_ns) = (&self.cluster.ns, &self.cluster.operator_ns);
-        if let Some(release) = helm_release(self.operator) {
-            let drivers = minor(target).is_some_and(|version| version >= (1, 20));
-            let drivers = drivers.then(|| ceph_csi::install_drivers(operator_ns, target));
-            return [upgrade_chart(release, operator_ns, target)].into_iter().chain(drivers).collect();
-        }
-        let mut commands = apply(target, ns, operator_ns);
-        let image =
-            self.operator.spec.template.spec.containers.first().map_or("", |container| container.image.as_str());
-        let name = image.split('@').next().unwrap_or_default().rsplit_once(':').map_or(image, |(name, _)| name);
-        let image = quoted(&format!("{name}:{target}"));
-        commands.push(format!("kubectl -n {operator_ns} set image deployment/{OPERATOR} {OPERATOR}={image}"));
-        commands
     }
 
     fn to_ceph(&self, image: &str, aim: &Aim, answer: &mut Answer) {
@@ -256,7 +256,7 @@ impl Way<'_> {
             }
             Some(_) => {}
         }
-        let rook = aim.rook.as_deref().or(self.operator.image_tag()).and_then(release);
+        let rook = aim.rook.as_deref().or(self.installed.operator.image_tag()).and_then(release);
         match (first_to_run(target.0), rook) {
             (Some(first), Some(rook)) if rook < first => {
                 let summary =
@@ -266,10 +266,9 @@ impl Way<'_> {
             (None, _) => answer.blind.push(say!("Ceph {} is not known here: see which Rook runs it", target.0)),
             _ => {}
         }
-        let (ns, name) = (&self.object.metadata.namespace, &self.object.metadata.name);
-        let patch = format!(r#"{{"spec":{{"cephVersion":{{"image":"{image}"}}}}}}"#);
-        let command = format!("kubectl -n {ns} patch cephcluster {name} --type merge -p '{patch}'");
-        answer.before.push(Step::new(say!("upgrade Ceph to {}, once all is well", written(target)), [command]));
+        let what = say!("upgrade Ceph to {}, once all is well", written(target));
+        let rook = aim.rook.as_deref().or(self.installed.operator.image_tag()).unwrap_or_default();
+        answer.before.extend(self.installed.upgrade_ceph(what, image, rook));
         answer.after.push(Step::new(say!("wait until every daemon runs it"), ["kubectl rookdoctor --wait".to_owned()]));
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::lang::Words;
 use crate::say;
+use crate::shell::quoted;
 
 /// The ConfigMap in which Rook writes down its monitors: `data`, `mapping`, `maxMonId`, `outOfQuorum` (all releases).
 pub(crate) const MON_ENDPOINTS: &str = "rook-ceph-mon-endpoints";
@@ -59,6 +60,20 @@ fn missing_markers(file: &str, release: &str) -> &'static str {
 pub(crate) fn upgrade_chart(release: &str, operator_ns: &str, version: &str) -> String {
     format!(
         "helm -n {operator_ns} upgrade {release} rook-ceph --repo https://charts.rook.io/release --version {version} --reset-then-reuse-values"
+    )
+}
+
+/// Upgrades the chart of the CephCluster with this Ceph image. Without one, the chart's default would apply. The value moved
+/// in 1.19.
+pub(crate) fn upgrade_cluster_chart(release: &str, ns: &str, version: &str, image: &str) -> String {
+    let is_split = minor(version).is_none_or(|version| version >= (1, 19));
+    let value = match image.rsplit_once(':').filter(|_| is_split) {
+        Some((repository, tag)) => format!("cephImage.repository={repository},cephImage.tag={tag}"),
+        None => format!("cephClusterSpec.cephVersion.image={image}"),
+    };
+    format!(
+        "helm -n {ns} upgrade {release} rook-ceph-cluster --repo https://charts.rook.io/release --version {version} --reset-then-reuse-values --set-string {}",
+        quoted(&value)
     )
 }
 

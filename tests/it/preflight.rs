@@ -402,6 +402,54 @@ fn an_upgrade_goes_step_by_step() {
     assert!(answer.notes.iter().any(|note| note.english().contains("ceph-csi-drivers")));
 }
 
+/// A healthy cluster with patches, each of a file below `namespaces`, a name, and what is merged.
+fn patched(base: &str, patches: &[(&str, &str, &str)]) -> Tree {
+    let patch =
+        |(path, name, merge): &(&str, &str, &str)| format!("{{path: namespaces/{path}, name: {name}, merge: {merge}}}");
+    let patches: Vec<String> = patches.iter().map(patch).collect();
+    scenario(&format!("about: patched\nbase: {base}\npatch: [{}]\nexpect: {{}}\n", patches.join(", ")))
+}
+
+const DEPLOYMENTS: &str = "rook-ceph/apps/deployments.yaml";
+const CLUSTERS: &str = "rook-ceph/ceph.rook.io/cephclusters.yaml";
+const HELM: &str = "{metadata: {annotations: {meta.helm.sh/release-name: mine}}}";
+const ARGO: &str = "{metadata: {labels: {argocd.argoproj.io/instance: storage}}}";
+
+#[test]
+fn helm_keeps_the_values_and_the_names_of_the_csi_drivers() {
+    let operator = ("rook-system/apps/deployments.yaml", "rook-ceph-operator", HELM);
+    let printed = commands(&upgrade(patched("healthy-hostnet-120", &[operator]), &["rook=v1.20.6"]).before);
+    let [_, existing, first] = printed.lines().collect::<Vec<_>>()[..] else { panic!("{printed}") };
+    assert!(existing.starts_with("helm -n rook-system upgrade ceph-csi-drivers "), "{existing}");
+    assert!(existing.ends_with("--reset-then-reuse-values") && !existing.contains(" -f "), "{existing}");
+    assert!(first.starts_with("# ") && first.contains("drivers.rbd.name=rook-system.rbd.csi.ceph.com"), "{first}");
+    assert!(first.contains("operatorConfig.namespace=rook-system"), "{first}");
+
+    let charts = [(DEPLOYMENTS, "rook-ceph-operator", HELM), (CLUSTERS, "rook-ceph", HELM)];
+    let printed = commands(&upgrade(patched("healthy-csi-operator", &charts), &["rook=v1.20.0"]).before);
+    let [_, drivers, cluster] = printed.lines().collect::<Vec<_>>()[..] else { panic!("{printed}") };
+    assert!(drivers.starts_with("# ") && drivers.contains("/v1.20.1/"), "v1.20.0 has no values file: {drivers}");
+    assert!(cluster.contains("mine rook-ceph-cluster ") && cluster.contains("cephImage.tag=v19.2.3"), "{cluster}");
+}
+
+#[test]
+fn an_upgrade_is_made_where_the_cluster_is_managed() {
+    let ceph = |patches: &[_]| upgrade(patched("healthy-multus-kubeovn", patches), &["ceph=quay.io/ceph/ceph:v19.2.4"]);
+    let plain = commands(&ceph(&[]).before);
+    assert!(plain.contains("patch cephcluster"), "{plain}");
+    assert!(plain.ends_with("deployment/rook-ceph-tools rook-ceph-tools=quay.io/ceph/ceph:v19.2.4"), "{plain}");
+    let helm = commands(&ceph(&[(CLUSTERS, "rook-ceph", HELM), (DEPLOYMENTS, "rook-ceph-tools", HELM)]).before);
+    assert!(helm.contains("--version v1.17.9") && !helm.contains("kubectl"), "{helm}");
+    assert!(helm.contains("cephClusterSpec.cephVersion.image=quay.io/ceph/ceph:v19.2.4"), "{helm}");
+    let argo = ceph(&[(CLUSTERS, "rook-ceph", ARGO)]);
+    assert!(steps(&argo)[0].contains("in Git: Argo CD (storage)") && argo.before[0].commands.is_empty(), "{argo:?}");
+
+    let rook = |patches: &[_]| commands(&upgrade(patched("healthy-multus-kubeovn", patches), &["rook=v1.18.8"]).before);
+    assert_eq!(rook(&[(DEPLOYMENTS, "rook-ceph-operator", ARGO)]), "");
+    assert!(!rook(&[]).contains("monitoring/rbac.yaml"));
+    assert!(rook(&[(CLUSTERS, "rook-ceph", "{spec: {monitoring: {enabled: true}}}")]).contains("monitoring/rbac.yaml"));
+}
+
 const NO_SPARE: &str = r#"
 about: a pool needs all of its copies
 base: healthy-classic-podnet

@@ -1,0 +1,161 @@
+//! How Rook was installed (manifests, Helm, GitOps), and the steps that upgrade it in the same way.
+
+use serde_json::{Value, json};
+
+use super::Step;
+use crate::check::Text;
+use crate::checks::img::toolbox_stale::TOOLBOX;
+use crate::checks::opr::OPERATOR;
+use crate::facts::Cluster;
+use crate::fix::Object;
+use crate::objects::kube::{Deployment, Meta};
+use crate::objects::rook::CephCluster;
+use crate::products::{ceph_csi, rook};
+use crate::say;
+use crate::shell::quoted;
+
+/// From this Rook on the CSI drivers have a chart of their own.
+const DRIVERS_CHART: (u32, u32) = (1, 20);
+
+pub(super) struct Installation<'f> {
+    pub cluster: &'f Cluster,
+    pub object: &'f CephCluster,
+    pub operator: &'f Deployment,
+    pub toolbox: Option<&'f Deployment>,
+    /// The names of the Driver resources.
+    pub drivers: Vec<&'f str>,
+    /// `spec.monitoring.enabled`
+    pub has_monitoring: bool,
+}
+
+/// Who would revert a change made with kubectl.
+enum Manager<'m> {
+    Nobody,
+    Helm {
+        release: &'m str,
+        ns: &'m str,
+    },
+    /// `Argo CD (storage)`
+    GitOps(String),
+}
+
+fn manager(meta: &Meta) -> Manager<'_> {
+    let mut annotations = meta.annotations.clone();
+    annotations.remove(RELEASE_NAME);
+    let without_helm: Value = json!({"metadata": {"labels": meta.labels, "annotations": annotations}});
+    match (Object::owner_outside(&without_helm), meta.annotations.get(RELEASE_NAME)) {
+        (Some(tool), _) => Manager::GitOps(tool),
+        (None, Some(release)) => {
+            Manager::Helm { release, ns: meta.annotations.get(RELEASE_NAMESPACE).unwrap_or(&meta.namespace) }
+        }
+        (None, None) => Manager::Nobody,
+    }
+}
+
+const RELEASE_NAME: &str = "meta.helm.sh/release-name";
+const RELEASE_NAMESPACE: &str = "meta.helm.sh/release-namespace";
+
+fn in_git(what: Text, tool: &str) -> Step {
+    Step::new(say!("{}, in Git: {} would revert a change made in the cluster", what, tool), [])
+}
+
+/// Commented out, because the release may be of the user's own chart, which this command would replace.
+fn cluster_chart(release: &str, ns: &str, version: &str, image: &str) -> String {
+    let command = rook::upgrade_cluster_chart(release, ns, version, image);
+    format!("# if the release {release} is of the chart rook-ceph-cluster: {command}")
+}
+
+impl Installation<'_> {
+    /// The operator and then the other charts, in the order of Rook's upgrade guide. `ceph` is the image that runs by then.
+    pub fn upgrade_rook(&self, target: &str, ceph: Option<&str>) -> Vec<Step> {
+        let what = say!("upgrade Rook to {}", target);
+        let mut steps = match manager(&self.operator.metadata) {
+            Manager::GitOps(tool) => vec![in_git(what, &tool)],
+            Manager::Helm { release, ns } => {
+                let operator = Step::new(what, [rook::upgrade_chart(release, ns, target)]);
+                [operator].into_iter().chain(self.drivers_chart(target)).collect()
+            }
+            Manager::Nobody => vec![Step::new(what, self.manifests(target))],
+        };
+        if let Manager::Helm { release, ns } = manager(&self.object.metadata) {
+            steps.push(Step::new(
+                say!(
+                    "upgrade the chart rook-ceph-cluster to {}; pin the Ceph image, or the chart changes Ceph too",
+                    target
+                ),
+                [cluster_chart(release, ns, target, ceph.unwrap_or("<repository>:<tag>"))],
+            ));
+        }
+        steps
+    }
+
+    fn drivers_chart(&self, target: &str) -> Option<Step> {
+        let has_chart = |version: &str| rook::minor(version).is_some_and(|version| version >= DRIVERS_CHART);
+        if !has_chart(target) {
+            return None;
+        }
+        let ns = &self.cluster.operator_ns;
+        let install = ceph_csi::install_named_drivers(ns, target, &self.drivers);
+        Some(if self.operator.image_tag().is_some_and(has_chart) {
+            let install = format!("# if that release does not exist: {install}");
+            Step::new(say!("upgrade the chart ceph-csi-drivers"), [ceph_csi::upgrade_drivers(ns), install])
+        } else {
+            Step::new(
+                say!(
+                    "install the chart ceph-csi-drivers, with your CSI settings and the driver names that your StorageClasses use"
+                ),
+                [format!("# when you have compared these values with yours: {install}")],
+            )
+        })
+    }
+
+    fn manifests(&self, target: &str) -> Vec<String> {
+        let (ns, operator_ns) = (&self.cluster.ns, &self.cluster.operator_ns);
+        let mut commands = rook::apply(target, ns, operator_ns);
+        commands.extend(self.has_monitoring.then(|| rook::apply_file(rook::MONITORING_RBAC, target, ns, operator_ns)));
+        let image =
+            self.operator.spec.template.spec.containers.first().map_or("", |container| container.image.as_str());
+        let name = image.split('@').next().unwrap_or_default().rsplit_once(':').map_or(image, |(name, _)| name);
+        let image = quoted(&format!("{name}:{target}"));
+        commands.push(format!("kubectl -n {operator_ns} set image deployment/{OPERATOR} {OPERATOR}={image}"));
+        commands
+    }
+
+    /// The CephCluster and then the toolbox. `rook` is the version of Rook that runs by then.
+    pub fn upgrade_ceph(&self, what: Text, image: &str, rook: &str) -> Vec<Step> {
+        let Meta { namespace, name, .. } = &self.object.metadata;
+        let cluster = match manager(&self.object.metadata) {
+            Manager::GitOps(tool) => in_git(what, &tool),
+            Manager::Helm { release, ns } => Step::new(
+                say!("{}, in the values of the Helm release {}: Helm would revert a patch", what, release),
+                [cluster_chart(release, ns, rook, image)],
+            ),
+            Manager::Nobody => {
+                let patch = format!(r#"{{"spec":{{"cephVersion":{{"image":"{image}"}}}}}}"#);
+                Step::new(what, [format!("kubectl -n {namespace} patch cephcluster {name} --type merge -p '{patch}'")])
+            }
+        };
+        [cluster].into_iter().chain(self.upgrade_toolbox(image)).collect()
+    }
+
+    /// Rook does not manage the toolbox. One that runs Rook's own image needs that image's scripts.
+    fn upgrade_toolbox(&self, image: &str) -> Option<Step> {
+        let toolbox = self.toolbox?;
+        let container = toolbox.spec.template.spec.containers.iter().find(|it| it.name == TOOLBOX)?;
+        if container.image == image || container.image.contains("rook/ceph") {
+            return None;
+        }
+        let what = say!("set the image of the toolbox to {}", image);
+        Some(match manager(&toolbox.metadata) {
+            Manager::GitOps(tool) => in_git(what, &tool),
+            Manager::Helm { release, .. } => Step::new(
+                say!("{}, with toolbox.image of the Helm release {}, unless the chart has done so", what, release),
+                [],
+            ),
+            Manager::Nobody => {
+                let ns = &toolbox.metadata.namespace;
+                Step::new(what, [format!("kubectl -n {ns} set image deployment/{TOOLBOX} {TOOLBOX}={image}")])
+            }
+        })
+    }
+}
