@@ -181,6 +181,10 @@ fn of_nodes(nodes: &[Node], cluster: &Cluster, answer: &mut Answer) {
                 oldest,
                 format!("{major}.{minor}")
             ));
+            let kubelets = nodes.iter().map(|it| (&*it.metadata.name, &*it.status.node_info.kubelet_version));
+            answer
+                .notes
+                .extend(version_unsupported::too_new(&format!("{major}.{minor}"), kubelets).map(|(_, text)| text));
         }
         None => {
             let summary = say!("Kubernetes {} is too old for every Rook that is known here", oldest);

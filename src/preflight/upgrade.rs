@@ -11,7 +11,7 @@ use crate::checks::img::toolbox_stale::toolbox;
 use crate::checks::img::{Release, known_bad_version, release, running, upgrade_blocked};
 use crate::checks::mon::{all_mons_down, mon_out_of_quorum, quorum_lost};
 use crate::checks::node::node_not_ready;
-use crate::checks::opr::version_unsupported::{self, Version, is_older, needs};
+use crate::checks::opr::version_unsupported::{self, Version, is_older, needs, too_new};
 use crate::checks::opr::{operator, operator_down};
 use crate::checks::osd::osd_down;
 use crate::diagnosis::{Scope, Status, ask, diagnose};
@@ -165,6 +165,9 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
                     );
                     Reason::of(&version_unsupported::CHECK, Some(&ObjectRef::node(&node.name)), summary)
                 }));
+                // No reason to stay: the Rook that runs is older still.
+                let new = too_new(target, nodes.iter().map(|it| (&*it.name, &*it.version)));
+                answer.notes.extend(new.map(|(_, text)| text));
             }
             (Err(why), _) => answer.blind.push(say!("the release of Kubernetes: {}", why)),
             (_, None) => answer.blind.push(say!("Rook {} is not known here: see its own upgrade guide", target)),

@@ -474,6 +474,15 @@ fn what_blocks_an_upgrade_is_told() {
     assert_eq!(upgrade(base(), &["rook=v1.99.0"]).may(), May::Unknown);
 }
 
+#[test]
+fn a_kubernetes_that_is_too_new_is_mentioned_and_does_not_block() {
+    let newer = "about: newer\nbase: healthy-classic-podnet\nexpect: {}\npatch: [{path: cluster-scoped-resources/core/nodes/birch-w1.yaml, \
+                 name: birch-w1, merge: {status: {nodeInfo: {kubeletVersion: v1.31.0}}}}]\n";
+    let answer = upgrade(scenario(newer), &["rook=v1.14.9"]);
+    assert_eq!(answer.may(), May::Yes, "{answer:?}");
+    assert!(answer.notes.iter().any(|note| note.english().contains("supports Kubernetes up to 1.30")), "{answer:?}");
+}
+
 fn install(tree: Tree) -> Answer {
     let bundle = support::bundle(tree);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();

@@ -1,6 +1,6 @@
 use super::{minor, operator};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::facts::{Facts, Gap, both};
 use crate::objects::rook::CephCluster;
 use crate::say;
@@ -9,6 +9,9 @@ check! {
     /// # What it looks at
     /// The version of Rook (the tag of the operator's image, 1.12 to 1.20) against the oldest Kubernetes (of the
     /// nodes' kubelets) and the oldest Ceph (`status.version` of the CephCluster) that its release notes support.
+    ///
+    /// From Rook 1.13 on, also the newest Kubernetes that the last patch release of that version supports. For a newer
+    /// Kubernetes, upgrade Rook.
     ///
     /// # Why it matters
     /// It is information: such a cluster works until it does not, and nobody tests it. An upgrade of Rook alone is
@@ -45,6 +48,30 @@ const SUPPORTED: &[(Version, Version, Version)] = &[
     ((1, 20), (1, 31), (19, 2)),
 ];
 
+/// A release of Rook, and the newest Kubernetes that its last patch release supports. 1.12 names none.
+const NEWEST_KUBERNETES: &[(Version, Version)] = &[
+    ((1, 13), (1, 29)),
+    ((1, 14), (1, 30)),
+    ((1, 15), (1, 31)),
+    ((1, 16), (1, 32)),
+    ((1, 17), (1, 33)),
+    ((1, 18), (1, 34)),
+    ((1, 19), (1, 35)),
+    ((1, 20), (1, 36)),
+];
+
+/// The first of these nodes, by name and kubelet version, whose Kubernetes is newer than this Rook supports; and the summary.
+pub(crate) fn too_new<'n>(
+    rook: &str,
+    nodes: impl IntoIterator<Item = (&'n str, &'n str)>,
+) -> Option<((&'n str, &'n str), Text)> {
+    let release = minor(rook)?;
+    let (_, newest) = NEWEST_KUBERNETES.iter().find(|(of, _)| *of == release)?;
+    let node = nodes.into_iter().find(|(_, version)| minor(version).is_some_and(|version| version > *newest))?;
+    let newest = format!("{}.{}", newest.0, newest.1);
+    Some((node, say!("Rook {} supports Kubernetes up to {}; {} runs here", rook, newest, node.1)))
+}
+
 /// The oldest Kubernetes and Ceph that this release of Rook supports; none if the release is not known.
 pub(crate) fn needs(rook: &str) -> Option<(Version, Version)> {
     let release = minor(rook)?;
@@ -72,6 +99,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if let Some((_, node)) = oldest {
         let evidence = Evidence::field(&ObjectRef::node(&node.name), "status.nodeInfo.kubeletVersion", &node.version);
         findings.push(finding(cluster, rook, ("Kubernetes", &node.version, kubernetes), evidence));
+    }
+    if let Some(((node, version), summary)) = too_new(rook, nodes.iter().map(|it| (&*it.name, &*it.version))) {
+        let evidence = Evidence::field(&ObjectRef::node(node), "status.nodeInfo.kubeletVersion", version);
+        let remedy = Remedy::advice(say!("upgrade Rook before the next upgrade of Kubernetes"));
+        let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
+        findings.push(Finding::info(object, summary, remedy).detail("kubernetes-too-new").evidence([evidence]));
     }
     let running = &cluster.status.version.version;
     if is_older(running, ceph) {
