@@ -4,7 +4,8 @@
 //!   `holes` what is not filled in.
 //! - `node`: whether a node may go down.
 //! - `install`: whether a cluster is ready for Rook; `disks` tells which disks are blank.
-//! - `upgrade`: the way between two releases; `aim` is where to, `installation` has the commands.
+//! - `upgrade`: the way between two releases; `aim` is where to, `order` what comes first, and `installation`
+//!   has the commands.
 //! - `planned`: what the checks see only once daemons run, asked of those to come.
 //! - `human`, `formats`: the answer for people and for programs.
 
@@ -19,6 +20,7 @@ pub mod install;
 mod installation;
 pub mod manifests;
 pub mod node;
+mod order;
 mod planned;
 mod spelling;
 pub mod upgrade;

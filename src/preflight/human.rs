@@ -32,6 +32,10 @@ pub fn page(answer: &Answer, lang: Lang, look: Look) -> String {
     if answer.may() != May::No {
         steps(&mut page, &say!("BEFORE"), &answer.before, lang);
         steps(&mut page, &say!("AFTERWARDS"), &answer.after, lang);
+    } else if matches!(answer.about, About::Upgrade) && answer.before.len() > 1 {
+        // What blocks is often resolved on the way. No command is shown while it blocks.
+        let order: Vec<Step> = answer.before.iter().map(|step| Step::new(step.text.clone(), [])).collect();
+        steps(&mut page, &say!("ORDER OF THE UPGRADE"), &order, lang);
     }
     if let Some((code, _)) = answer.reasons.iter().find_map(|reason| reason.check).filter(|_| answer.may() == May::No) {
         page.blank();

@@ -4,12 +4,14 @@ use serde_json::{Value, json};
 
 use super::aim::Aim;
 use super::installation::Installation;
+use super::order::{Stage, Start, order};
 use super::{About, Answer, Reason, Step};
 use crate::check::{Check, ObjectRef, Text};
 use crate::checks::ceph::{insecure_auth, mgr_down, pgs_damaged, pgs_degraded, pgs_unavailable};
 use crate::checks::img::toolbox_stale::toolbox;
 use crate::checks::img::{Release, known_bad_version, release, running, upgrade_blocked};
 use crate::checks::mon::{all_mons_down, mon_out_of_quorum, quorum_lost};
+use crate::checks::net::holder_pods_left;
 use crate::checks::node::node_not_ready;
 use crate::checks::opr::version_unsupported::{self, Version, is_older, needs, too_new};
 use crate::checks::opr::{operator, operator_down};
@@ -19,9 +21,10 @@ use crate::facts::laid::{Kept, Laid};
 use crate::facts::{Facts, Gap, Select, Source, kinds};
 use crate::lang::listed;
 use crate::objects::ceph_csi::Driver;
+use crate::objects::kube::DaemonSet;
 use crate::objects::rook::CephCluster;
 use crate::products::ceph::{MAJORS_AT_ONCE, switches_module_off};
-use crate::products::rook::{MOVES, first_to_run, minor, must_be_newest};
+use crate::products::rook::{MOVES, WITHOUT_HOLDERS, first_to_run, is_holder, minor, must_be_newest};
 use crate::trace::Asking;
 use crate::{plural, say};
 
@@ -126,6 +129,7 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
         None | Some(Err(Gap::NotInstalled(_))) => Ok(&[][..]),
         Some(read) => asking.ask(read),
     };
+    let daemon_sets = if aim.rook.is_some() { asking.ask(facts.daemon_sets()) } else { Ok(&[][..]) };
     asking.end()?;
     let (Ok(object), Ok(Some(operator))) = read else {
         answer.blind.push(say!("the operator, and so the release of Rook, was not seen"));
@@ -149,8 +153,20 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
     };
     let way = Way { installed, rook, ceph: running(object).first().copied() };
     let to = aim.rook.as_deref().and_then(minor).unwrap_or(rook);
+    let holders = if rook < WITHOUT_HOLDERS && WITHOUT_HOLDERS <= to { daemon_sets } else { Ok(&[][..]) };
+    let holders = holders.map_err(|why| answer.blind.push(say!("whether CSI holder pods run: {}", why)));
+    let start = Start {
+        rook,
+        needs_patch: operator.image_tag().and_then(release).is_some_and(|patch| must_be_newest(patch, to)),
+        kubernetes: nodes.as_ref().ok().and_then(|nodes| nodes.iter().filter_map(|node| minor(&node.version)).min()),
+        ceph: way.ceph.map(|ceph| (ceph.0, ceph.1)),
+        has_holders: way.block_on_holders(holders.unwrap_or_default(), &mut answer),
+    };
+    let rook_target = (aim.rook.is_some() && to >= rook).then_some(to);
+    let stages = order(start, rook_target, aim.ceph_release().map(|ceph| (ceph.0, ceph.1)));
+    answer.before = way.steps(&stages, aim);
     if let Some(target) = &aim.rook {
-        way.to_rook(target, to, &mut answer);
+        way.to_rook(target, to, aim, &mut answer);
         match (nodes, needs(target)) {
             (Ok(nodes), Some((least, _))) => {
                 let old = nodes.iter().find(|node| is_older(&node.version, least));
@@ -173,9 +189,7 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
             (_, None) => answer.blind.push(say!("Rook {} is not known here: see its own upgrade guide", target)),
         }
     }
-    if let Some(image) = &aim.ceph {
-        way.to_ceph(image, aim, &mut answer);
-    }
+    way.to_ceph(aim, &stages, &mut answer);
     match pools {
         Ok(pools) => {
             let stuck: Vec<&str> = pools
@@ -205,42 +219,91 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
     Ok(answer)
 }
 
+fn dotted(version: Version) -> String {
+    format!("{}.{}", version.0, version.1)
+}
+
 impl Way<'_> {
     fn reason(&self, check: &'static Check, summary: Text) -> Reason {
         Reason::of(check, Some(&ObjectRef::cluster(self.installed.cluster)), summary)
     }
 
-    /// One minor release after the other, as each migrates what the one before it left.
-    fn to_rook(&self, target: &str, to: Version, answer: &mut Answer) {
-        let written = |version: Version| format!("{}.{}", version.0, version.1);
+    /// Whether there are holder pods, of any CephCluster of this operator.
+    fn block_on_holders(&self, daemon_sets: &[DaemonSet], answer: &mut Answer) -> bool {
+        let all = daemon_sets.iter().map(|it| &it.metadata).filter(|it| it.deletion_timestamp.is_none());
+        let holders: Vec<_> =
+            all.filter(|it| it.namespace == self.installed.cluster.operator_ns && is_holder(&it.name)).collect();
+        let Some(first) = holders.first() else { return false };
+        let summary = say!(
+            "Rook 1.16 does not support CSI holder pods, and there are some ({}): migrate off them under Rook 1.14 or 1.15",
+            listed(holders.iter().map(|it| it.name.as_str()))
+        );
+        answer.reasons.push(Reason::of(&holder_pods_left::CHECK, Some(&ObjectRef::of::<DaemonSet>(first)), summary));
+        true
+    }
+
+    fn steps(&self, stages: &[Stage], aim: &Aim) -> Vec<Step> {
+        // What runs at each stage, as far as it is known beforehand.
+        let mut rook = self.installed.operator.image_tag().unwrap_or_default().to_owned();
+        let mut ceph = Some(self.installed.object.spec.ceph_version.image.as_str()).filter(|image| !image.is_empty());
+        let mut steps = Vec::new();
+        for stage in stages {
+            let text = match *stage {
+                Stage::Rook(version) => {
+                    rook = format!("v{}.<patch>", dotted(version));
+                    say!("upgrade Rook to the newest release of {}, and wait until all is well", dotted(version))
+                }
+                Stage::Kubernetes(version) => say!("upgrade Kubernetes to {}", dotted(version)),
+                Stage::Ceph(version) => {
+                    ceph = None;
+                    say!("upgrade Ceph to the newest release of {}, and wait until it is healthy", dotted(version))
+                }
+                Stage::RemoveHolders => say!(
+                    "make sure that the hosts reach the public network, set CSI_DISABLE_HOLDER_PODS to true, and remove the holder pods as NET019 then describes"
+                ),
+                Stage::RookTarget => {
+                    rook = aim.rook.clone().unwrap_or_default();
+                    steps.extend(self.installed.upgrade_rook(&rook, ceph));
+                    continue;
+                }
+                Stage::CephTarget => {
+                    let Some((image, to)) = aim.ceph.as_deref().zip(aim.ceph_release()) else { continue };
+                    let what = say!("upgrade Ceph to {}, once all is well", format!("{}.{}.{}", to.0, to.1, to.2));
+                    steps.extend(self.installed.upgrade_ceph(what, image, &rook));
+                    ceph = Some(image);
+                    continue;
+                }
+            };
+            steps.push(Step::new(text, []));
+        }
+        steps
+    }
+
+    fn to_rook(&self, target: &str, to: Version, aim: &Aim, answer: &mut Answer) {
         if to < self.rook {
-            let summary = say!("Rook cannot be downgraded, and {} runs", written(self.rook));
+            let summary = say!("Rook cannot be downgraded, and {} runs", dotted(self.rook));
             answer.reasons.push(self.reason(&version_unsupported::CHECK, summary));
             return;
         }
-        let patch = self.installed.operator.image_tag().and_then(release);
-        let from = self.rook.1 + u32::from(!patch.is_some_and(|it| must_be_newest(it, to)));
-        let between = (from..to.1).filter(|_| to.0 == self.rook.0);
-        for step in between {
-            answer.before.push(Step::new(
-                say!("upgrade Rook to the newest release of {}, and wait until all is well", written((to.0, step))),
-                [],
-            ));
-        }
-        answer.before.extend(self.installed.upgrade_rook(target, Some(&self.installed.object.spec.ceph_version.image)));
         answer.notes.extend(MOVES.iter().filter(|(at, _)| self.rook < *at && *at <= to).map(|(_, text)| text()));
-        // Ceph comes first where the new Rook refuses what runs.
-        let needed = needs(target).map(|(_, ceph)| ceph);
-        if let Some((needed, ceph)) = needed.zip(self.ceph).filter(|(needed, ceph)| (ceph.0, ceph.1) < *needed) {
-            let runs = format!("{}.{}.{}", ceph.0, ceph.1, ceph.2);
-            let summary =
-                say!("Rook {} refuses Ceph before {}, and {} runs: upgrade Ceph first", target, written(needed), runs);
+        // A Ceph that the new Rook refuses blocks, unless its upgrade is part of the question.
+        let Some(((_, needed), ceph)) = needs(target).zip(self.ceph) else { return };
+        if [Some(ceph), aim.ceph_release()].into_iter().flatten().all(|it| (it.0, it.1) < needed) {
+            let summary = say!(
+                "Rook {} refuses Ceph before {}, and {} runs: add --to ceph=IMAGE with such a version, to plan both upgrades together",
+                target,
+                dotted(needed),
+                format!("{}.{}.{}", ceph.0, ceph.1, ceph.2)
+            );
             answer.reasons.push(self.reason(&version_unsupported::CHECK, summary));
         }
     }
 
-    fn to_ceph(&self, image: &str, aim: &Aim, answer: &mut Answer) {
+    fn to_ceph(&self, aim: &Aim, stages: &[Stage], answer: &mut Answer) {
         let Some(target) = aim.ceph_release() else { return };
+        // The major version that an earlier stage has brought.
+        let earlier = stages.iter().take_while(|stage| **stage != Stage::CephTarget);
+        let reached = earlier.filter_map(|stage| if let Stage::Ceph(to) = stage { Some(to.0) } else { None }).max();
         let written = |it: Release| format!("{}.{}.{}", it.0, it.1, it.2);
         match self.ceph {
             None => answer.blind.push(say!("the release of Ceph that runs was not seen")),
@@ -249,7 +312,7 @@ impl Way<'_> {
                     say!("Ceph cannot be downgraded: {} runs, and {} is older", written(ceph), written(target));
                 answer.reasons.push(self.reason(&upgrade_blocked::CHECK, summary));
             }
-            Some(ceph) if target.0 > ceph.0 + MAJORS_AT_ONCE => {
+            Some(ceph) if target.0 > reached.unwrap_or(ceph.0) + MAJORS_AT_ONCE => {
                 let summary = say!(
                     "Ceph upgrades by two major releases at most: go from {} to {} first",
                     written(ceph),
@@ -269,9 +332,6 @@ impl Way<'_> {
             (None, _) => answer.blind.push(say!("Ceph {} is not known here: see which Rook runs it", target.0)),
             _ => {}
         }
-        let what = say!("upgrade Ceph to {}, once all is well", written(target));
-        let rook = aim.rook.as_deref().or(self.installed.operator.image_tag()).unwrap_or_default();
-        answer.before.extend(self.installed.upgrade_ceph(what, image, rook));
         answer.after.push(Step::new(say!("wait until every daemon runs it"), ["kubectl rookdoctor --wait".to_owned()]));
     }
 }

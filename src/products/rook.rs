@@ -94,11 +94,54 @@ pub(crate) fn first_to_run(ceph: u32) -> Option<Release> {
     RUNS.iter().find(|(major, _)| *major == ceph).map(|(_, rook)| *rook)
 }
 
+/// From this version on Rook has no CSI holder pods, and a cluster must have migrated off them (Upgrade/rook-upgrade of 1.16).
+pub(crate) const WITHOUT_HOLDERS: (u32, u32) = (1, 16);
+
+/// Whether a DaemonSet of this name runs holder pods: `csi-rbdplugin-holder-<cluster>`.
+pub(crate) fn is_holder(daemon_set: &str) -> bool {
+    daemon_set.starts_with("csi-") && daemon_set.contains("plugin-holder-")
+}
+
 /// What moves with a release of Rook, for who comes from an older one (Upgrade/rook-upgrade).
 pub(crate) const MOVES: &[((u32, u32), Words)] = &[
+    ((1, 14), || {
+        say!(
+            "Rook 1.14 removes CSI_ENABLE_READ_AFFINITY: if it is true, set spec.csi.readAffinity in each CephCluster first"
+        )
+    }),
+    ((1, 15), || {
+        say!(
+            "Rook 1.15 changes the endpoint of object stores that have spec.hosting: set spec.hosting.advertiseEndpoint to choose it"
+        )
+    }),
+    ((1, 17), || {
+        say!(
+            "Rook 1.17 deletes all but one of the undeclared S3 keys of a CephObjectStoreUser: keys that were added by hand must be declared in spec.keys"
+        )
+    }),
+    ((1, 17), || {
+        say!(
+            "Rook 1.17 allows ObjectBucketClaim options such as bucketPolicy only if ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS lists them, and Kafka topics default to the mechanism PLAIN"
+        )
+    }),
     ((1, 18), || {
         say!(
             "from Rook 1.18 on the ceph-csi-operator deploys the CSI drivers: its kinds and roles are in csi-operator.yaml, which is to be applied beside crds.yaml and common.yaml"
+        )
+    }),
+    ((1, 18), || {
+        say!(
+            "with Helm, the chart rook-ceph-cluster 1.18 adds parameters to its StorageClasses, which are immutable, so the upgrade fails: delete those StorageClasses just before it (PVs are not affected), or leave controller-publish-secret-name and -namespace out of the values"
+        )
+    }),
+    ((1, 19), || {
+        say!(
+            "Rook 1.19 removes the standby MDS of a CephFilesystem with activeStandby: false: set it to true to keep a standby"
+        )
+    }),
+    ((1, 19), || {
+        say!(
+            "with Helm, the chart rook-ceph-cluster 1.19 takes the Ceph image from cephImage.repository and cephImage.tag: remove cephClusterSpec.cephVersion from your values"
         )
     }),
     ((1, 20), || {

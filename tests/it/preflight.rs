@@ -483,6 +483,38 @@ fn a_kubernetes_that_is_too_new_is_mentioned_and_does_not_block() {
     assert!(answer.notes.iter().any(|note| note.english().contains("supports Kubernetes up to 1.30")), "{answer:?}");
 }
 
+#[test]
+fn rook_and_ceph_are_upgraded_in_one_order() {
+    // Rook 1.13 does not run Ceph 19, and Rook 1.19 does not run Ceph 18.
+    let page = stdout(&run(&["preflight", "--to", "rook=v1.19.10", "--example", "healthy-classic-podnet"]));
+    let order = [
+        "Kubernetes to 1.29",
+        "Rook to the newest release of 1.18",
+        "Kubernetes to 1.30",
+        "Ceph to the newest release of 19.2",
+        "Rook to v1.19.10",
+    ];
+    let places = order.map(|step| page.find(&format!(". upgrade {step}")).unwrap_or_else(|| panic!("{step}: {page}")));
+    assert!(places.is_sorted() && !page.contains("curl"), "{page}");
+
+    let both = upgrade(support::base("healthy-classic-podnet"), &["rook=v1.19.10", "ceph=quay.io/ceph/ceph:v19.2.4"]);
+    assert!(!both.reasons.iter().any(|reason| reason.summary.english().contains("refuses Ceph")), "{both:?}");
+    let place = |text: &str| steps(&both).iter().position(|step| step.contains(text)).unwrap();
+    assert!(["release of 1.18", "Ceph to 19.2.4", "Rook to v1.19.10"].map(place).is_sorted(), "{both:?}");
+    for breaking in ["undeclared S3 keys", "StorageClasses, which are immutable", "standby MDS", "cephImage.tag"] {
+        assert!(both.notes.iter().any(|note| note.english().contains(breaking)), "{breaking}");
+    }
+}
+
+#[test]
+fn holder_pods_block_the_upgrade_to_1_16() {
+    let with_holders = || scenario(include_str!("../scenarios/NET019-holder-pods-left-near-miss/scenario.yaml"));
+    let answer = upgrade(with_holders(), &["rook=v1.16.9"]);
+    assert_eq!((answer.may(), codes(&answer)), (May::No, vec!["NET019"]), "{answer:?}");
+    assert!(steps(&answer)[0].contains("CSI_DISABLE_HOLDER_PODS"), "{answer:?}");
+    assert_eq!(upgrade(with_holders(), &["rook=v1.15.9"]).may(), May::Yes);
+}
+
 fn install(tree: Tree) -> Answer {
     let bundle = support::bundle(tree);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();

@@ -74,7 +74,11 @@ pub(crate) fn too_new<'n>(
 
 /// The oldest Kubernetes and Ceph that this release of Rook supports; none if the release is not known.
 pub(crate) fn needs(rook: &str) -> Option<(Version, Version)> {
-    let release = minor(rook)?;
+    requirements(minor(rook)?)
+}
+
+/// The same by its minor version.
+pub(crate) fn requirements(release: Version) -> Option<(Version, Version)> {
     SUPPORTED.iter().find(|(of, ..)| release == *of).map(|(_, kubernetes, ceph)| (*kubernetes, *ceph))
 }
 
