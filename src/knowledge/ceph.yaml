@@ -253,7 +253,7 @@ messages:
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - '# if they were scaled to 0: kubectl -n {ns} scale deployment -l app=rook-ceph-osd --replicas=1'
-  - '# if the flag is set: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noup'
+  - '# if the flag is set, and the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noup'
   seen: '[WRN] OSD_ROOT_DOWN: 1 root (18 osds) down'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'OSD_ORPHAN'
@@ -501,8 +501,8 @@ messages:
   cure: Unset the flags noscrub and nodeep-scrub, and bring PGs to active+clean. On slow disks lengthen osd_deep_scrub_interval, and set it globally, since the mgr reads it as well.
   look: ['Setting osd_deep_scrub_interval']
   run:
-  - '# if the flag is set: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noscrub'
-  - '# if the flag is set: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nodeep-scrub'
+  - '# if the flag is set, and the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noscrub'
+  - '# if the flag is set, and the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nodeep-scrub'
   - '# on slow disks, for three weeks: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global osd_deep_scrub_interval 1814400'
   seen: '[WRN] PG_NOT_DEEP_SCRUBBED: 12 pgs not deep-scrubbed in time'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
@@ -531,7 +531,7 @@ messages:
 - says: 'PG_SLOW_SNAP_TRIMMING'
   means: space of deleted snapshots is freed more slowly than snapshots are deleted
   cure: Make or delete fewer snapshots for a while, and unset the flag nosnaptrim if it is set. The queue then shrinks by itself.
-  run: ['# if the flag is set: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nosnaptrim']
+  run: ['# if the flag is set, and the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nosnaptrim']
   seen: '[WRN] PG_SLOW_SNAP_TRIMMING: snap trim queue for 4 pg(s) >= 32768 (mon_osd_snap_trim_queue_warn_on)'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'PG_SLOW_SNAP_TRIMMING:'
@@ -1072,7 +1072,7 @@ messages:
   cure: Unset the flag noup if the lines around it name it. With IPv6 or dual stack set spec.network.ipFamily or dualStack of the CephCluster to what the nodes have, and restart the OSDs. After an upgrade compare require_osd_release in "ceph osd dump" with the release of the OSDs.
   look: ['CephCluster spec.network.ipFamily', 'CephCluster spec.network.dualStack']
   run:
-  - '# if the flag is set: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noup'
+  - '# if the flag is set, and the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noup'
   - '# if spec.network.ipFamily or dualStack do not fit the nodes: kubectl -n {ns} edit cephcluster {cluster}'
   seen: 'debug 2026-02-20T11:55:18.407+0000 7f207ea7b700  1 osd.2 1216 tick checking mon for new map'
   source: https://github.com/rook/rook/issues/10548

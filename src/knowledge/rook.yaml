@@ -5590,16 +5590,16 @@ messages:
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
   lasts: true
   means: 'someone set the flag norecover, so Ceph does not make the missing copies anew, and no OSD may stop before'
-  cure: 'Take the flag back with ceph osd unset norecover. Once the PGs are active+clean, the OSDs are updated by themselves.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover']
+  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset norecover. Once the PGs are active+clean, the OSDs are updated by themselves.'
+  run: ['# when the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover']
   seen: 'OSD 3 is not ok-to-stop. will try updating it again later'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
 - says: 'is not ok-to-stop. will try updating it again later'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
   lasts: true
   means: 'someone set the flag nobackfill, so Ceph does not fill OSDs with the missing copies, and no OSD may stop before'
-  cure: 'Take the flag back with ceph osd unset nobackfill. Once the PGs are active+clean, the OSDs are updated by themselves.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill']
+  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset nobackfill. Once the PGs are active+clean, the OSDs are updated by themselves.'
+  run: ['# when the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill']
   seen: 'OSD 3 is not ok-to-stop. will try updating it again later'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
 - says: 'PGs are not healthy to update OSDs'
@@ -6244,24 +6244,24 @@ messages:
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
   lasts: true
   means: 'someone set the flag norecover, so the PGs never become clean, and no OSD is updated before they are'
-  cure: 'Take the flag back with ceph osd unset norecover, and wait until all PGs are active+clean.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover']
+  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset norecover, and wait until all PGs are active+clean.'
+  run: ['# when the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover']
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
 - says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
   lasts: true
   means: 'someone set the flag nobackfill, so the PGs never become clean, and no OSD is updated before they are'
-  cure: 'Take the flag back with ceph osd unset nobackfill, and wait until all PGs are active+clean.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill']
+  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset nobackfill, and wait until all PGs are active+clean.'
+  run: ['# when the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill']
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
 - says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norebalance']
   lasts: true
   means: 'someone set the flag norebalance, so the PGs never become clean, and no OSD is updated before they are'
-  cure: 'Take the flag back with ceph osd unset norebalance, and wait until all PGs are active+clean.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norebalance']
+  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset norebalance, and wait until all PGs are active+clean.'
+  run: ['# when the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norebalance']
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
 - says: 'PGs are not healthy to update OSDs'
@@ -6275,24 +6275,24 @@ messages:
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
   lasts: true
   means: 'someone set the flag norecover, so the PGs never become clean, and Rook allows no next drain before they are'
-  cure: 'Take the flag back with ceph osd unset norecover, and wait until all PGs are active+clean.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover']
+  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset norecover, and wait until all PGs are active+clean.'
+  run: ['# when the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover']
   seen: 'OSDs are up but PGs are not clean from previous drain event. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+remapped+backfill_wait Count:5}]"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - says: 'PGs are not clean from previous drain event'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
   lasts: true
   means: 'someone set the flag nobackfill, so the PGs never become clean, and Rook allows no next drain before they are'
-  cure: 'Take the flag back with ceph osd unset nobackfill, and wait until all PGs are active+clean.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill']
+  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset nobackfill, and wait until all PGs are active+clean.'
+  run: ['# when the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill']
   seen: 'OSDs are up but PGs are not clean from previous drain event. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+remapped+backfill_wait Count:5}]"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - says: 'PGs are not clean from previous drain event'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norebalance']
   lasts: true
   means: 'someone set the flag norebalance, so the PGs never become clean, and Rook allows no next drain before they are'
-  cure: 'Take the flag back with ceph osd unset norebalance, and wait until all PGs are active+clean.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norebalance']
+  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset norebalance, and wait until all PGs are active+clean.'
+  run: ['# when the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norebalance']
   seen: 'OSDs are up but PGs are not clean from previous drain event. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+remapped+backfill_wait Count:5}]"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - says: 'PGs are not clean from previous drain event'
@@ -6306,16 +6306,16 @@ messages:
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
   lasts: true
   means: 'someone set the flag norecover, so the PGs never become clean, and Rook allows no drain here before they are'
-  cure: 'Take the flag back with ceph osd unset norecover, and wait until all PGs are active+clean.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover']
+  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset norecover, and wait until all PGs are active+clean.'
+  run: ['# when the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover']
   seen: 'error when evicting pods/"rook-ceph-osd-1-7d9c5b6f4-x2x7k" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - says: 'error when evicting pods/"rook-ceph-osd-'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
   lasts: true
   means: 'someone set the flag nobackfill, so the PGs never become clean, and Rook allows no drain here before they are'
-  cure: 'Take the flag back with ceph osd unset nobackfill, and wait until all PGs are active+clean.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill']
+  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset nobackfill, and wait until all PGs are active+clean.'
+  run: ['# when the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill']
   seen: 'error when evicting pods/"rook-ceph-osd-1-7d9c5b6f4-x2x7k" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - says: 'error when evicting pods/"rook-ceph-osd-'
@@ -6685,16 +6685,16 @@ messages:
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
   lasts: true
   means: 'someone set the flag norecover, so the data of osd.{id} is copied nowhere else'
-  cure: 'Take the flag back with ceph osd unset norecover. The job goes on by itself once all PGs are active+clean.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover']
+  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset norecover. The job goes on by itself once all PGs are active+clean.'
+  run: ['# when the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover']
   seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
 - says: 'osd.{id} is NOT ok to destroy, retrying'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
   lasts: true
   means: 'someone set the flag nobackfill, so the data of osd.{id} is copied nowhere else'
-  cure: 'Take the flag back with ceph osd unset nobackfill. The job goes on by itself once all PGs are active+clean.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill']
+  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset nobackfill. The job goes on by itself once all PGs are active+clean.'
+  run: ['# when the maintenance is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill']
   seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
 - says: 'osd.{id} is NOT ok to destroy, retrying'

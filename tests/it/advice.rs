@@ -1,0 +1,53 @@
+//! Advice must be safe to follow: rules for the commands of all facts, and for which fact explains a line.
+
+use std::fs;
+use std::path::Path;
+use std::sync::LazyLock;
+
+use regex::Regex;
+use rookdoctor::knowledge::{self, Words, commands};
+
+/// The text of every knowledge file.
+static FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
+    let directory = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("src/knowledge")).unwrap();
+    let paths = directory.map(|entry| entry.unwrap().path());
+    let yaml = paths.filter(|path| path.extension().is_some_and(|extension| extension == "yaml"));
+    yaml.map(|path| fs::read_to_string(path).unwrap()).collect()
+});
+
+/// A value for every placeholder: `pool1` for `{pool}`.
+static WORDS: LazyLock<Words> = LazyLock::new(|| {
+    let placeholder = Regex::new(r"\{([a-z_]+)[}>]").unwrap();
+    let names = FILES.iter().flat_map(|text| placeholder.captures_iter(text));
+    names.map(|found| (found[1].to_owned(), format!("{}1", &found[1]))).collect()
+});
+
+/// The commands of each fact, as they are printed.
+static RUNS: LazyLock<Vec<Vec<String>>> =
+    LazyLock::new(|| knowledge::all().runs().map(|run| commands(run, &WORDS)).collect());
+
+/// Every command that matches `pattern` must be safe. At least one must match, or the rule tests nothing.
+fn assert_all(pattern: &str, is_safe: impl Fn(&str) -> bool) {
+    let pattern = Regex::new(pattern).unwrap();
+    let matching: Vec<&String> = RUNS.iter().flatten().filter(|line| pattern.is_match(line)).collect();
+    assert!(!matching.is_empty(), "no command matches {pattern}");
+    let wrong: Vec<_> = matching.into_iter().filter(|line| !is_safe(line)).collect();
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+/// The condition of a commented-out command; empty for one that runs when it is pasted.
+fn condition(line: &str) -> &str {
+    line.strip_prefix("# ").and_then(|rest| rest.split_once(": ")).map_or("", |(condition, _)| condition)
+}
+
+/// People set these flags on purpose, during the very drains and upgrades that the facts are about.
+#[test]
+fn no_osd_flag_is_unset_without_a_condition() {
+    assert_all("ceph osd unset", |line| !["", "if the flag is set"].contains(&condition(line)));
+}
+
+/// Rook removes noout from the bucket of a host that is not being drained.
+#[test]
+fn noout_is_not_set_on_a_host() {
+    assert_all("ceph osd .*noout", |line| !line.contains(" set-group ") || line.contains("noout osd."));
+}
