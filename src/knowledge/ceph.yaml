@@ -1015,21 +1015,12 @@ messages:
   seen: '[WRN] MDS_CLIENT_OLDEST_TID_MANY: 1 MDSs have clients failing to advance oldest client/flush tid'
   source: https://github.com/ceph/ceph/blob/main/src/messages/MMDSBeacon.h
 # States of placement groups
-- says: 'is incomplete, acting'
+- says: 'incomplete, acting'
   means: the copies that are left of this PG do not hold its whole history; an OSD that had it was removed or is down
-  cure: Start every OSD that is down and may hold the PG, also one that was taken out lately; nothing else brings the data back safely. Look in the answer of the query for "down_osds_we_would_probe". Do not recreate the PG and do not mark an OSD lost.
+  cure: 'Start every OSD that is down and may hold the PG, also one that was taken out lately; nothing else brings the data back safely. Look in the answer of the query for "down_osds_we_would_probe". Do not recreate the PG and do not mark an OSD lost. Ceph suggests a lower min_size for every incomplete PG; that does not restore the missing history.'
   look: ['Pods {ns} app=rook-ceph-osd']
   run: ['# with the PG that is named: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg <pg> query']
-  seen: 'pg 3.1 is incomplete, acting [2,0]'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-pg.rst
-- says: 'min_size from {n} may help'
-  means: a PG has fewer up-to-date copies than min_size asks for, so it does not serve I/O
-  cure: Start the OSDs that are down first. Lower min_size only for the time of the recovery and only if the missing OSDs are gone for good; a further failure meanwhile loses data.
-  look: ['Pods {ns} app=rook-ceph-osd']
-  run:
-  - '# only if the missing OSDs are gone for good, and only for the recovery: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} min_size <copies-left>'
-  - '# when the PG has recovered: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} min_size {n}'
-  seen: 'pg 3.1 is incomplete, acting [2] (reducing pool data min_size from 2 may help; search ceph.com/docs for ''incomplete'')'
+  seen: 'pg 3.1 is incomplete, acting [3,1,0] (reducing pool data min_size from 2 may help; search ceph.com/docs for ''incomplete'')'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-pg.rst
 - says: 'current state unknown, last acting []'
   means: no OSD was found for this PG; no OSD is up yet, or the CRUSH rule of the pool asks for a device class or failure domain that has none

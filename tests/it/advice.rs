@@ -51,3 +51,9 @@ fn no_osd_flag_is_unset_without_a_condition() {
 fn noout_is_not_set_on_a_host() {
     assert_all("ceph osd .*noout", |line| !line.contains(" set-group ") || line.contains("noout osd."));
 }
+
+/// Only CEPH003 advises that, as it knows the type of the pool and the acting set.
+#[test]
+fn no_fact_lowers_min_size() {
+    assert_all(r"pool set \S+ min_size", |line| line.contains("min_size 2"));
+}

@@ -1,9 +1,13 @@
-use super::{mgr_unheard, old_pg_states, one_host, peering_hangs, pg_states, places, pool_names, pools_of, toned};
+use super::{
+    acting, ceph_command, mgr_unheard, old_pg_states, one_host, peering_hangs, pg_states, places, pool_names, pools_of,
+    toned,
+};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::facts::{Facts, Gap, Settled, both, known};
-use crate::objects::ceph::HealthCheck;
+use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
+use crate::objects::ceph::{HealthCheck, Pool};
 use crate::say;
+use crate::shell::quoted;
 
 check! {
     /// # What it looks at
@@ -43,9 +47,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let pools = pools_of(code.details(), all);
     let severity = if only_peering(code) { Severity::Warning } else { Severity::Critical };
     let which = pool_names(&pools);
-    let remedy = Remedy::advice(say!(
-        "bring back the OSDs that hold the data; never mark an OSD lost or set min_size 1 instead"
-    ));
+    let remedy = match short_of_shards(code, all) {
+        Some(pool) => restore_shards(cluster, pool),
+        None => Remedy::advice(say!(
+            "bring back the OSDs that hold the data; never mark an OSD lost or set min_size 1 instead"
+        )),
+    };
     let summary = say!("data of {} cannot be reached: {}", which, code.summary.message);
     let finding = Finding::new(toned(code, severity), ObjectRef::cluster(cluster), summary, remedy)
         .at(places(&pools))
@@ -54,6 +61,29 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let finding = one_host::explain(facts, &pools, all, finding)?;
     let finding = peering_hangs::explain(facts, code, status, finding)?;
     Ok(Answered::judged(vec![mgr_unheard::explain(facts, status, finding)?]).blind(blind))
+}
+
+/// An erasure-coded pool with an incomplete PG that has fewer shards than `min_size`. Ceph suggests a lower `min_size`
+/// for every incomplete PG, but it can help only here.
+fn short_of_shards<'p>(code: &HealthCheck, pools: &'p [Pool]) -> Option<&'p Pool> {
+    /// In an acting set, a shard without an OSD.
+    const NO_OSD: i64 = 0x7fff_ffff;
+    pools.iter().filter(|pool| !pool.erasure_code_profile.is_empty()).find(|pool| {
+        let prefix = format!("pg {}.", pool.pool);
+        let mut incomplete = code.details().filter(|it| it.starts_with(&prefix) && it.contains("incomplete, "));
+        incomplete.any(|detail| acting(detail).filter(|osd| *osd != NO_OSD).count() < pool.min_size)
+    })
+}
+
+fn restore_shards(cluster: &Cluster, pool: &Pool) -> Remedy {
+    let min_size = |to: &str| ceph_command(cluster, &format!("osd pool set {} min_size {to}", quoted(&pool.pool_name)));
+    Remedy::proved(say!(
+        "Start the OSDs that are down first. Only if they are lost for good, lower min_size of the erasure-coded pool {} until it has recovered, and never below k of its profile: one more failure in that time loses data. With fewer than k shards left, only the missing OSDs bring the data back",
+        &pool.pool_name
+    ))
+    .command(ceph_command(cluster, &format!("osd erasure-code-profile get {}", quoted(&pool.erasure_code_profile))))
+    .later("only if the missing OSDs are lost for good, and k shards are left", &min_size("<k>"))
+    .later("when the PGs have recovered", &min_size(&pool.min_size.to_string()))
 }
 
 /// Peering ends by itself within seconds, unless something else is in the message.
