@@ -759,16 +759,16 @@ messages:
   cure: 'Add OSDs first, since deleted files free no space while the filesystem is read-only. When OSD_FULL is gone, let a standby take over with "ceph mds fail".'
   run:
   - '# when new disks are in the nodes: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# when OSD_FULL is gone: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:0'
+  - '# when OSD_FULL is gone, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>'
   seen: '[WRN] MDS_READ_ONLY: 1 MDSs are read only'
   source: 'https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst'
 - says: 'MDS_TRIM'
   means: the MDS journal grows faster than it can be written back, since the metadata pool is slow or a client holds on
-  cure: 'Repair slow or missing OSDs of the metadata pool, best on SSDs. Evict or remount a client that MDS_CLIENT_* names. If requests are blocked though the OSDs are well, restart the MDS with "ceph mds fail NAME:0", and the standby takes over. After heavy load alone it shrinks by itself.'
+  cure: 'Repair slow or missing OSDs of the metadata pool, best on SSDs. Evict or remount a client that MDS_CLIENT_* names. If requests are blocked though the OSDs are well, restart the MDS with "ceph mds fail NAME:RANK", and the standby takes over. After heavy load alone it shrinks by itself. A restart is the last resort: the rank is offline until the standby has replayed the whole journal, which can take hours.'
   run:
   - '# for a client that is named and cannot be remounted (it loses what it has not written): kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client evict id=<client>'
-  - '# if requests are blocked though the OSDs are well: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:0'
-  - '# if Ceph refuses that, and a long replay is bearable: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:0 --yes-i-really-mean-it'
+  - '# if requests are blocked though the OSDs are healthy, and an outage for the replay of the whole journal is acceptable, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>'
+  - '# if Ceph refuses that, and the long outage is still acceptable: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank> --yes-i-really-mean-it'
   - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'
   seen: '[WRN] MDS_TRIM: 1 MDSs behind on trimming'
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
@@ -789,10 +789,10 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
 - says: 'MDS_SLOW_REQUEST'
   means: 'requests of CephFS clients wait longer than 30 s: for slow OSDs, for another client, or for an MDS that hangs and no longer trims its journal'
-  cure: 'Repair the OSDs of the metadata pool if MDS_SLOW_METADATA_IO is reported too; remount or evict a client that is named for late release. If neither is, restart the MDS with "ceph mds fail NAME:0", and the standby takes over.'
+  cure: 'Repair the OSDs of the metadata pool if MDS_SLOW_METADATA_IO is reported too; remount or evict a client that is named for late release. If neither is, restart the MDS with "ceph mds fail NAME:RANK", and the standby takes over.'
   run:
   - '# for a client that is named and cannot be remounted (it loses what it has not written): kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client evict id=<client>'
-  - '# if neither OSDs nor a client are named: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:0'
+  - '# if neither OSDs nor a client are named, and an outage for the replay of the journal is acceptable, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>'
   - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell "mds.*" dump_blocked_ops'
   seen: '[WRN] MDS_SLOW_REQUEST: 1 MDSs report slow requests'
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
@@ -1998,8 +1998,8 @@ messages:
 # CephFS
 - says: 'mds daemon damaged'
   means: an MDS could not read its journal or tables and marked its rank as damaged; no MDS tries again by itself
-  cure: 'Clear the mark with "ceph mds repaired NAME:0", once all PGs of the metadata pool are active+clean: unreadable objects are the usual cause. That changes no data and lets an MDS try again. If it is set again, read the MDS log and save the journal before any repair.'
-  run: ['# when all PGs of the metadata pool are active+clean: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:0']
+  cure: 'Clear the mark with "ceph mds repaired NAME:RANK", once all PGs of the metadata pool are active+clean: unreadable objects are the usual cause. That changes no data and lets an MDS try again. If it is set again, read the MDS log and save the journal before any repair.'
+  run: ['# when all PGs of the metadata pool are active+clean, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>']
   seen: '[ERR] MDS_DAMAGE: 1 mds daemon damaged'
   source: https://github.com/rook/rook/issues/16408
 - says: fs {fs} mds.{rank} is damaged
@@ -2013,7 +2013,7 @@ messages:
   means: after a crash the table of clients and the table of free inodes of the MDS disagree (a bug of Ceph); every MDS stops at it
   cure: Do not reset tables or the journal. Stop the clients, save the journal with `cephfs-journal-tool journal export`, and ask the Ceph developers with the backtrace; the fix is not yet in a release.
   run:
-  - '# when the clients are stopped: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:0 journal export /tmp/journal.bin'
+  - '# when the clients are stopped, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin'
   - '# then, as the toolbox keeps no files: kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar'
   seen: 'src/include/interval_set.h: 495: FAILED ceph_assert(p->first > start+len)'
   source: https://github.com/ceph/ceph/pull/71960
@@ -2333,12 +2333,15 @@ messages:
   in: [rook-ceph-mds]
   lasts: true
   means: 'the MDS cannot read the list of its clients from the metadata pool, so it marks its rank as damaged'
-  cure: 'Get all PGs of the metadata pool active first, then run ceph mds repaired FS:RANK: a read that failed because OSDs were down succeeds now. Only if the object is really lost, export the journal with cephfs-journal-tool, reset the table with cephfs-table-tool FS:RANK reset session, and mark the rank as repaired.'
+  cure: 'Get all PGs of the metadata pool active first, then run ceph mds repaired FS:RANK: a read that failed because OSDs were down succeeds now. Only if the object is really lost, export the journal with cephfs-journal-tool, reset the table with cephfs-table-tool FS:RANK reset session, and mark the rank as repaired. The filesystem must be offline during the reset: run "ceph fs fail" before it, and set joinable to true afterwards. "ceph health detail" names the damaged rank.'
   run:
-  - '# when all PGs of the metadata pool are active: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:0'
-  - '# only if the object is really lost, first: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:0 journal export /tmp/journal.bin'
+  - '# when all PGs of the metadata pool are active, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>'
+  - '# only if the object is really lost, first: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin'
   - '# then, as the toolbox keeps no files: kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar'
-  - '# then, with all clients unmounted, and before it is marked as repaired again: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-table-tool {filesystem}:0 reset session'
+  - '# then, with all clients unmounted, to take all ranks offline: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs fail {filesystem}'
+  - '# when no MDS is active, with the damaged rank from ceph health detail: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-table-tool {filesystem}:<rank> reset session'
+  - '# then: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>'
+  - '# then: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} joinable true'
   seen: 'mds.0.sessionmap _load_finish got error reading sessionmap ''mds0_sessionmap'' (5) Input/output error'
   source: https://docs.ceph.com/en/latest/cephfs/disaster-recovery-experts/
 - says: 'section ''GLOBAL'' does not exist'
@@ -2618,8 +2621,8 @@ messages:
   means: the MDS cannot read its journal {journal} in the metadata pool, so the filesystem is marked damaged
   cure: 'First bring all PGs of the metadata pool to active+clean, then run `ceph mds repaired`: often that is all. Only if the journal itself is damaged, save it with cephfs-journal-tool journal export before any repair, and follow Ceph''s guide for CephFS disaster recovery.'
   run:
-  - '# when all PGs of the metadata pool are active+clean and nothing is unfound: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:0'
-  - '# if the journal itself is damaged, before any repair: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:0 journal export /tmp/journal.bin'
+  - '# when all PGs of the metadata pool are active+clean and nothing is unfound, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>'
+  - '# if the journal itself is damaged, before any repair: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin'
   - '# then, as the toolbox keeps no files: kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar'
   seen: 'log_channel(cluster) log [ERR] : Error recovering journal 0x200: (5) Input/output error'
   source: https://github.com/ceph/ceph/blob/main/src/mds/MDLog.cc
@@ -2630,7 +2633,7 @@ messages:
   look: ['CephCluster spec.cephVersion.image']
   run:
   - '# if the image was set back, with the newest release that ran here: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}'''
-  - '# otherwise, before any repair: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:0 journal export /tmp/journal.bin'
+  - '# otherwise, before any repair, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin'
   - '# then, as the toolbox keeps no files: kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar'
   seen: 'log_channel(cluster) log [ERR] : corrupt journal event at 4194304~1021 / 8388608'
   source: https://github.com/ceph/ceph/blob/main/src/mds/MDLog.cc
@@ -2639,7 +2642,7 @@ messages:
   means: the journal of the filesystem and the table of client sessions do not fit together, so each MDS crashes while it replays the journal
   cure: Save the journal first with cephfs-journal-tool journal export. Then set mds_wipe_sessions to true for the MDS; when one is active, take the setting out again. Clients lose their sessions, so restart the pods that use the filesystem.
   run:
-  - '# first: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:0 journal export /tmp/journal.bin'
+  - '# first, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin'
   - '# then, as the toolbox keeps no files: kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar'
   - '# when the copy is safe (all clients lose their sessions): kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_wipe_sessions true'
   - '# when an MDS is active: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm mds mds_wipe_sessions'
@@ -2726,8 +2729,8 @@ messages:
   means: a part of the filesystem's journal is gone from the metadata pool, so the MDS stops
   cure: First bring all PGs of the metadata pool to active+clean and see that no objects are unfound, then run `ceph mds repaired`. Only if the object is really lost, save the journal with cephfs-journal-tool journal export and follow Ceph's guide for CephFS disaster recovery.
   run:
-  - '# when all PGs of the metadata pool are active+clean and nothing is unfound: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:0'
-  - '# if the journal itself is damaged, before any repair: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:0 journal export /tmp/journal.bin'
+  - '# when all PGs of the metadata pool are active+clean and nothing is unfound, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>'
+  - '# if the journal itself is damaged, before any repair: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin'
   - '# then, as the toolbox keeps no files: kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar'
   seen: 'log_channel(cluster) log [ERR] : missing journal object'
   source: https://github.com/ceph/ceph/blob/main/src/mds/MDLog.cc
@@ -3569,7 +3572,7 @@ messages:
   lasts: true
   means: 'the MDS cannot read its table {table} in the metadata pool, and marks the filesystem as damaged'
   cure: 'Bring all PGs of the metadata pool to active+clean and see that no objects are unfound, then run "ceph mds repaired"; often that is all. Reset a table only if its object is really lost, by Ceph''s guide for CephFS disaster recovery.'
-  run: ['# when all PGs of the metadata pool are active+clean and nothing is unfound: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:0']
+  run: ['# when all PGs of the metadata pool are active+clean and nothing is unfound, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>']
   seen: 'log_channel(cluster) log [ERR] : error reading table object ''mds0_inotable'' -2 ((2) No such file or directory)'
   source: https://github.com/ceph/ceph/blob/main/src/mds/MDSTable.cc
 - says: 'Error loading MDS rank {rank}: (2) No such file or directory'
@@ -3931,16 +3934,16 @@ messages:
 - says: 'failed to store backtrace on ino'
   lasts: true
   means: 'the MDS could not write to a data pool of the filesystem, since the pool is full, has a full quota or was removed, and went read-only'
-  cure: 'Make room, or raise the quota of the pool that the line names. Then restart the MDS with "ceph mds fail NAME:0", since it does not leave this mode by itself.'
-  run: ['# when the pool takes writes again: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:0']
+  cure: 'Make room, or raise the quota of the pool that the line names. Then restart the MDS with "ceph mds fail NAME:RANK", since it does not leave this mode by itself.'
+  run: ['# when the pool takes writes again, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>']
   seen: 'log_channel(cluster) log [ERR] : failed to store backtrace on ino 0x10000000abc object, pool 7, errno -122'
   source: https://github.com/ceph/ceph/pull/14682
 - says: 'unhandled write error {...}force readonly'
   in: [rook-ceph-mds]
   lasts: true
   means: 'the MDS could not write its metadata, mostly for a full pool or OSD, and went read-only to keep the files whole'
-  cure: 'Repair what the line names: make room if it says that no space or quota is left. Then restart the MDS with "ceph mds fail NAME:0", since it does not leave this mode by itself.'
-  run: ['# when the pool takes writes again: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:0']
+  cure: 'Repair what the line names: make room if it says that no space or quota is left. Then restart the MDS with "ceph mds fail NAME:RANK", since it does not leave this mode by itself.'
+  run: ['# when the pool takes writes again, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>']
   seen: 'mds.0.412 unhandled write error (28) No space left on device, force readonly...'
   source: https://github.com/ceph/ceph/blob/main/src/mds/MDSRank.cc
 # Disks, daemons and folders, as their logs name them
@@ -4519,7 +4522,7 @@ messages:
   cure: 'Get all PGs of the metadata pool active first, and delete the pod of the MDS. If it still fails, copy the journal with "cephfs-journal-tool journal export" before anything else, and follow Ceph''s guide for CephFS disaster recovery. Do not reset the journal without that copy.'
   run:
   - '# when all PGs of the metadata pool are active: kubectl -n {object_ns} rollout restart {workload}'
-  - '# if it still fails, before anything else: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:0 journal export /tmp/journal.bin'
+  - '# if it still fails, before anything else, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin'
   - '# then, as the toolbox keeps no files: kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar'
   seen: 'mds.0.log _replay journaler got error -22, aborting'
   source: https://github.com/ceph/ceph/blob/main/src/mds/MDLog.cc
@@ -4583,7 +4586,7 @@ messages:
   cure: 'Add OSDs first, since deleted files free no space while the filesystem is read-only. When OSD_FULL is gone, let a standby take over with "ceph mds fail".'
   run:
   - '# when new disks are in the nodes: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# when OSD_FULL is gone: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:0'
+  - '# when OSD_FULL is gone, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>'
   seen: 'mds.0.purge_queue operator(): going readonly because internal IO failed: No space left on device'
   source: https://github.com/ceph/ceph/blob/main/src/mds/PurgeQueue.cc
 - says: 'unhandled write error {...}force'
@@ -4594,7 +4597,7 @@ messages:
   cure: 'Add OSDs first, since deleted files free no space while the filesystem is read-only. When OSD_FULL is gone, let a standby take over with "ceph mds fail".'
   run:
   - '# when new disks are in the nodes: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# when OSD_FULL is gone: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:0'
+  - '# when OSD_FULL is gone, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>'
   seen: 'mds.0.412 unhandled write error (28) No space left on device, force readonly...'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'pool size change is disabled; you must unset nosizechange'
@@ -5378,7 +5381,7 @@ messages:
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
   - '# if the cache is too large, to raise the memory limit: kubectl -n {ns} edit cephfilesystem {filesystem}'
-  - '# if it cannot wait, and a break of the filesystem is bearable: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:0 --yes-i-really-mean-it'
+  - '# if it cannot wait, and a break of the filesystem is bearable, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank> --yes-i-really-mean-it'
   seen: 'Error EPERM: MDS has one of two health warnings which could extend recovery: MDS_TRIM or MDS_CACHE_OVERSIZED. MDS failover is not recommended since it might cause unexpected file system unavailability. If you wish to proceed, pass --yes-i-really-mean-it'
   source: https://github.com/ceph/ceph/pull/56066
 - says: 'failed to decode obj from .rgw.root:periods.'
@@ -5762,7 +5765,7 @@ messages:
   lasts: true
   means: 'the MDS of this release sends an invalid write when one entry of a directory has very much metadata, and then makes the filesystem read-only'
   cure: 'Upgrade Ceph to 17.2.6 or later. Then restart the active MDS, since it stays read-only until then.'
-  run: ['# after the upgrade, if it is still read-only: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:0']
+  run: ['# after the upgrade, if it is still read-only, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>']
   seen: 'log_channel(cluster) log [ERR] : failed to commit dir 0x10000000b1c object, errno -22'
   source: https://github.com/ceph/ceph/pull/49048
 - says: 'missing required features ''{features}'''
@@ -5808,7 +5811,7 @@ messages:
   means: 'the journal of the MDS does not fit the directories that are stored, so the MDS stops and marks its rank as damaged'
   cure: 'Do not reset the journal yet: that loses the last changes. Save it with "cephfs-journal-tool journal export" first. Then follow "Advanced: Metadata repair tools" of the Ceph documentation: recover_dentries comes before any reset.'
   run:
-  - '# before any repair: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:0 journal export /tmp/journal.bin'
+  - '# before any repair, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin'
   - '# then, as the toolbox keeps no files: kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar'
   seen: 'log_channel(cluster) log [ERR] : failure replaying journal (EMetaBlob)'
   source: https://blogs.ed.ac.uk/mhagdorn/2020/09/09/anatomy-of-a-cephfs-disaster/
@@ -5836,19 +5839,23 @@ messages:
 - says: 'preallocated inodes that are inconsistent with inotable'
   lasts: true
   means: 'the list of clients and the list of free inode numbers contradict each other, mostly after only one of them was reset'
-  cure: 'Unmount all clients. Then reset the list of clients with "cephfs-table-tool FILESYSTEM:0 reset session", and let the rank start with "ceph mds repaired FILESYSTEM:0". Do not reset the inode table.'
+  cure: 'Unmount all clients. Then reset the list of clients with "cephfs-table-tool FILESYSTEM:RANK reset session", and let the rank start with "ceph mds repaired FILESYSTEM:RANK". Do not reset the inode table. The filesystem must be offline during the reset: run "ceph fs fail" before it, and set joinable to true afterwards. "ceph health detail" names the damaged rank.'
   run:
-  - '# when the PGs of the metadata pool are well and all clients are unmounted: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-table-tool {filesystem}:0 reset session'
-  - '# then: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:0'
+  - '# when the PGs of the metadata pool are healthy and all clients are unmounted, to take all ranks offline: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs fail {filesystem}'
+  - '# when no MDS is active, with the damaged rank from ceph health detail: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-table-tool {filesystem}:<rank> reset session'
+  - '# then: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>'
+  - '# then: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} joinable true'
   seen: 'log_channel(cluster) log [ERR] : client client.5417loaded with preallocated inodes that are inconsistent with inotable'
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/disaster-recovery-experts.rst
 - says: 'corrupt sessionmap'
   lasts: true
   means: 'the list of clients that the MDS keeps in the metadata pool is damaged'
-  cure: 'Mend inconsistent or inactive PGs of the metadata pool first. If it stays, unmount all clients, reset only this list with "cephfs-table-tool FILESYSTEM:0 reset session", and then run "ceph mds repaired FILESYSTEM:0". Files are not touched by that.'
+  cure: 'Mend inconsistent or inactive PGs of the metadata pool first. If it stays, unmount all clients, reset only this list with "cephfs-table-tool FILESYSTEM:RANK reset session", and then run "ceph mds repaired FILESYSTEM:RANK". Files are not touched by that. The filesystem must be offline during the reset: run "ceph fs fail" before it, and set joinable to true afterwards. "ceph health detail" names the damaged rank.'
   run:
-  - '# when the PGs of the metadata pool are well and all clients are unmounted: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-table-tool {filesystem}:0 reset session'
-  - '# then: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:0'
+  - '# when the PGs of the metadata pool are healthy and all clients are unmounted, to take all ranks offline: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs fail {filesystem}'
+  - '# when no MDS is active, with the damaged rank from ceph health detail: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-table-tool {filesystem}:<rank> reset session'
+  - '# then: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>'
+  - '# then: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} joinable true'
   seen: 'log_channel(cluster) log [ERR] : corrupt sessionmap values: End of buffer [buffer:2]'
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/disaster-recovery-experts.rst
 - says: 'Decode error at read_pos='
@@ -5857,9 +5864,11 @@ messages:
   means: 'the list of deleted files whose space is still to be freed is damaged, and the MDS then allows no more writes'
   cure: 'Mend inconsistent PGs of the metadata pool first, and restart the MDS. If it stays, save the list with "cephfs-journal-tool --journal=purge_queue journal export", and ask for help before it is reset: the space of its files would stay in use.'
   run:
-  - '# when the PGs of the metadata pool are well: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:0'
-  - '# if it stays: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:0 --journal=purge_queue journal export /tmp/journal.bin'
+  - '# when the PGs of the metadata pool are well, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>'
+  - '# if it stays, to take all ranks offline, as the tool refuses an active one: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs fail {filesystem}'
+  - '# then: kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> --journal=purge_queue journal export /tmp/journal.bin'
   - '# then, as the toolbox keeps no files: kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar'
+  - '# then: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} joinable true'
   seen: 'mds.0.purge_queue _consume: Decode error at read_pos=0x1a2b3c'
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/cephfs-journal-tool.rst
 - says: 'Unhandled journal write error on MDS rank {rank}:'
@@ -5879,8 +5888,8 @@ messages:
   in: [rook-ceph-mds]
   lasts: true
   means: 'a directory that the MDS itself needs (the root, or the one for deleted files) cannot be read from the metadata pool'
-  cure: 'Mend the PGs of the metadata pool first: inconsistent, incomplete or with unfound objects. Then run "ceph mds repaired FILESYSTEM:0". Only if it fails again, follow the disaster recovery of the Ceph documentation, with a copy of the journal at hand.'
-  run: ['# when the PGs of the metadata pool are well: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:0']
+  cure: 'Mend the PGs of the metadata pool first: inconsistent, incomplete or with unfound objects. Then run "ceph mds repaired FILESYSTEM:RANK". Only if it fails again, follow the disaster recovery of the Ceph documentation, with a copy of the journal at hand.'
+  run: ['# when the PGs of the metadata pool are well, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>']
   seen: 'mds.0.damage Damage to fragment * of ino 0x1 is fatal because it is a system directory for this rank'
   source: https://github.com/ceph/ceph/blob/main/src/mds/DamageTable.cc
 - says: 'image has watchers - not removing'
@@ -6076,7 +6085,7 @@ messages:
   cure: 'Look in the health detail for a client that does not give back its rights, and restart the pods on that node. If the MDS itself hangs, let the standby take over with "ceph mds fail".'
   run:
   - '# to find node and volume of a client that is named: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client ls id=<client>'
-  - '# if the MDS itself hangs: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:0'
+  - '# if the MDS itself hangs, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>'
   seen: 'log_channel(cluster) log [WRN] : slow request 33.1 seconds old, received at 2025-03-01T08:00:00.000000+0000: client_request(client.5417:88 getattr pAsLsXsFs #0x10000000b1c) currently failed to xlock, waiting'
   source: https://github.com/ceph/ceph/blob/main/src/mds/Locker.cc
 - says: 'currently failed to wrlock, waiting'

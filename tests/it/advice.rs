@@ -57,3 +57,27 @@ fn noout_is_not_set_on_a_host() {
 fn no_fact_lowers_min_size() {
     assert_all(r"pool set \S+ min_size", |line| line.contains("min_size 2"));
 }
+
+/// With several active MDS, rank 0 may be the healthy one.
+#[test]
+fn no_repair_assumes_rank_0() {
+    assert_all("mds repaired|mds fail|cephfs-(table|journal)-tool", |line| !line.contains(":0"));
+}
+
+/// The table tool does not check whether the rank is active.
+#[test]
+fn the_filesystem_is_offline_while_a_table_is_reset() {
+    for run in RUNS.iter() {
+        let at = |command: &str| run.iter().position(|line| line.contains(command));
+        if let Some(reset) = at("cephfs-table-tool") {
+            assert!(at("ceph fs fail").is_some_and(|fail| fail < reset), "{run:#?}");
+            assert!(at("joinable true").is_some_and(|join| join > reset), "{run:#?}");
+        }
+    }
+}
+
+#[test]
+fn failing_an_mds_with_a_long_journal_warns_of_the_outage() {
+    let run = RUNS.iter().find(|run| run.concat().contains("mds fail") && run.concat().contains("osd perf")).unwrap();
+    assert!(run.iter().filter(|line| line.contains("mds fail")).all(|line| condition(line).contains("outage")));
+}
