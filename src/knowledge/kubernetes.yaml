@@ -3319,7 +3319,7 @@ messages:
   means: 'the memory limit of a running container shall go down to {limit} bytes, and the container uses {usage} already'
   cure: 'Choose a limit above what the container uses, or delete the pod, so that it starts with the new one. For an OSD lower osd_memory_target first and wait until its memory has gone down.'
   run:
-  - '# for an OSD, first: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd.{osd} osd_memory_target <bytes>'
+  - '# for an OSD, first, in the running daemon, as its memory request overrides ceph config set: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell osd.{osd} config set osd_memory_target <bytes>'
   - '# or, to start it with the new limit: kubectl -n {object_ns} delete pod {pod}'
   seen: 'cannot decrease memory limit to 2147483648 bytes: current usage is 3221225472 bytes'
   source: https://github.com/cri-o/cri-o/blob/main/server/container_update_resources_linux.go

@@ -28,6 +28,8 @@ pub struct Choice {
     #[serde(default)]
     pub mclock: Mclock,
     #[serde(default)]
+    applies: Applies,
+    #[serde(default)]
     pub releases: Releases,
     /// In words, where it is no single value.
     default: Sentence,
@@ -47,6 +49,16 @@ pub enum Mclock {
     Override,
 }
 
+/// When a value has an effect on an OSD that Rook starts.
+#[derive(Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum Applies {
+    #[default]
+    Always,
+    WithoutRequest,
+    InFile,
+}
+
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct File {
@@ -63,6 +75,17 @@ pub fn choices() -> &'static [Choice] {
 }
 
 impl Choice {
+    /// Whether the memory request of the pod overrides it. Rook passes the request as `POD_MEMORY_REQUEST`, and the
+    /// environment ranks above both `ceph.conf` and the monitors' database.
+    pub(crate) fn is_overridden_by_request(&self) -> bool {
+        self.applies == Applies::WithoutRequest
+    }
+
+    /// Whether the daemon uses it before it has fetched its settings from the monitors.
+    pub(crate) fn is_read_from_file_only(&self) -> bool {
+        self.applies == Applies::InFile
+    }
+
     pub fn default_value(&self) -> &str {
         self.default.template()
     }
@@ -125,8 +148,7 @@ mod tests {
         assert!(choice("osd_max_backfills", "SLOW_OPS").harms("32", None));
         assert!(!choice("osd_max_backfills", "SLOW_OPS").harms("2", None));
         assert!(choice("debug_osd", "SLOW_OPS").harms("20/20", None));
-        assert!(choice("osd_memory_target", "OOMKilled").harms("8589934592", Some(4e9)));
-        assert!(!choice("osd_memory_target", "OOMKilled").harms("8589934592", None));
+        assert!(choice("osd_memory_target", "SLOW_OPS").harms("1073741824", None));
         assert!(!choice("osd_scrub_end_hour", "PG_NOT_SCRUBBED").harms("24", None));
         assert!(choice("osd_recovery_sleep_hdd", "SLOW_OPS").harms("0.000000", None));
     }

@@ -90,6 +90,7 @@ options:
 - option: osd_memory_target
   explains: [SLOW_OPS]
   value: '< 1800000000'
+  applies: without-request
   default: 4 GiB, or 80 % of the memory limit
   means: the caches of the OSDs are tiny, and metadata is read from the disks again and again
 - option: osd_op_queue_cut_off
@@ -294,15 +295,12 @@ options:
   default: the size of the disk
   means: new OSDs get no data until somebody gives them a weight
 
-# OOMKilled: an OSD takes more memory than its container may have. `limit` is that of the container, in bytes.
-- option: osd_memory_target
-  explains: [OOMKilled]
-  value: '> limit'
-  default: 80 % of the memory limit
-  means: each OSD may fill its caches beyond the memory limit of its container
+# OOMKilled: an OSD takes more memory than its container may have. osd_memory_target is no cause: with a
+# limit the pod has a request, and the OSD takes its target from that.
 - option: osd_memory_target_cgroup_limit_ratio
   explains: [OOMKilled]
   value: '> 0.9'
+  applies: in-file
   default: '0.8'
   means: the caches of each OSD leave nothing of the memory limit for all else that it does
 - option: osd_max_pg_log_entries

@@ -4890,20 +4890,6 @@ messages:
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'failed to create filesystem "myfs": timeout waiting for number active mds daemons for filesystem "myfs": timed out waiting for the condition'
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/troubleshooting.rst
-- says: 'OOMKilled'
-  in: [rook-ceph-osd-]
-  if: ['Setting osd_memory_target', 'Object metadata.labels.app = rook-ceph-osd']
-  lasts: true
-  means: 'osd_memory_target is fixed to {value} bytes in the settings of Ceph, and if that is near or above the memory limit of the pod, the OSD does not keep to the limit'
-  cure: 'Take the setting out, also from spec.cephConfig and the ConfigMap rook-config-override; each OSD then plans with what spec.resources.osd gives it. Or raise spec.resources.osd.limits.memory well above it.'
-  look: ['CephCluster spec.resources.osd.limits.memory']
-  run:
-  - '# first, if it stands in spec.cephConfig: kubectl -n {ns} edit cephcluster {cluster}'
-  - '# if it stands in rook-config-override: kubectl -n {ns} edit configmap rook-config-override'
-  - '# if the OSDs have a memory limit, and the setting is near or above it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm osd osd_memory_target'
-  - '# if it is set for another section, such as global or one OSD: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> osd_memory_target'
-  seen: 'Last State: Terminated, Reason: OOMKilled, Exit Code: 137'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - says: 'finalizers remaining: {...}ceph.rook.io'
   if: ['Deployment/rook-ceph-operator no spec.replicas']
   means: 'the Rook operator is scaled to 0, and only it can release these objects'

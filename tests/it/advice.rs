@@ -81,3 +81,9 @@ fn failing_an_mds_with_a_long_journal_warns_of_the_outage() {
     let run = RUNS.iter().find(|run| run.concat().contains("mds fail") && run.concat().contains("osd perf")).unwrap();
     assert!(run.iter().filter(|line| line.contains("mds fail")).all(|line| condition(line).contains("outage")));
 }
+
+/// The memory request of the pod overrides the monitors' database.
+#[test]
+fn osd_memory_target_is_not_changed_in_the_database() {
+    assert_all("osd_memory_target", |line| line.contains("ceph tell "));
+}

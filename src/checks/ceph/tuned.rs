@@ -7,6 +7,8 @@ use serde_json::Value;
 
 use super::ceph_command;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text};
+use crate::checks::osd::id_of;
+use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, kinds, optional};
 use crate::knowledge::{Choice, Mclock, Product, Versions, Words, choices, version};
 use crate::lang::{clauses, listed};
@@ -64,7 +66,10 @@ pub(crate) fn blamed(
         let in_file = file.iter().any(|set| set.name == choice.option);
         let all = if in_file { file.as_slice() } else { central };
         let Some((set, others, other)) = harmful(choice, all, &finding.at, limit) else { continue };
-        if !counts(facts, choice, central)? {
+        if !counts(facts, choice, central)? || (choice.is_read_from_file_only() && !in_file) {
+            continue;
+        }
+        if choice.is_overridden_by_request() && !lacks_memory_request(facts, set, &finding.at)? {
             continue;
         }
         let in_spec = || spec.get("cephConfig").and_then(|it| it.get(&set.section)?.get(&set.name));
@@ -112,6 +117,22 @@ fn harmful<'s>(
     let mut harming = own.iter().copied().filter(|set| is_read(set) && !is_shadowed(set));
     let mut harming = harming.by_ref().filter(|set| choice.harms(&set.value, limit));
     Some((harming.next()?, harming.collect(), None))
+}
+
+/// Whether an OSD that has the setting and the complaint is known to run without a memory request. A limit implies one.
+fn lacks_memory_request(facts: &Facts<'_>, set: &Setting, at: &BTreeSet<Place>) -> Result<bool, Gap> {
+    let Ok(rows) = facts.osd_pods().settled()? else { return Ok(false) };
+    let names_osds = at.iter().any(|place| matches!(place, Place::Daemon(name) if name.starts_with("osd.")));
+    let is_affected = |row: &&PodRow| {
+        id_of(row).is_some_and(|id| {
+            let has_setting = !set.section.starts_with("osd.") || set.section == format!("osd.{id}");
+            has_setting && (!names_osds || at.contains(&Place::daemon("osd", id)))
+        })
+    };
+    let pods = facts.each(rows.iter().filter(is_affected).take(SHOWN), |facts, row| facts.pod(&row.ns, &row.name))?;
+    let mut containers = pods.seen.iter().filter_map(|(_, pod)| pod.container("osd"));
+    Ok(containers
+        .any(|osd| !osd.resources.requests.contains_key("memory") && !osd.resources.limits.contains_key("memory")))
 }
 
 /// Who reads an option first of all.
