@@ -949,7 +949,7 @@ messages:
   run:
   - '# without Helm, in the namespace rook-ceph, for rook-csi- and rook-ceph-: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml'
   - '# the same for ctrlplugin-sa and nodeplugin-sa: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# with Helm from Rook 1.20, if that chart is not installed: helm -n {operator_ns} upgrade --install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/charts/ceph-csi-drivers/values.yaml'
+  - '# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
   seen: 'Error creating: pods "rook-ceph.rbd.csi.ceph.com-ctrlplugin-6ffb4b774-" is forbidden: error looking up service account rook-ceph/ceph-csi-rbd-ctrlplugin-sa: serviceaccount "ceph-csi-rbd-ctrlplugin-sa" not found'
   source: https://github.com/rook/rook/issues/17644
 - says: no matches for csiaddons.openshift.io/
@@ -7456,7 +7456,7 @@ objects:
   cure: 'Install the chart ceph-csi-drivers with Rook''s values in the namespace of the operator, or apply csi-operator.yaml of your release. The pods follow by themselves.'
   run:
   - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# with Helm from Rook 1.20, if that chart is not installed: helm -n {operator_ns} upgrade --install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/charts/ceph-csi-drivers/values.yaml'
+  - '# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
   source: https://github.com/rook/rook/blob/master/Documentation/Upgrade/rook-upgrade.md
 - object: 'ServiceAccount *-nodeplugin-sa'
   made_by: the Helm chart ceph-csi-drivers since Rook 1.20, or csi-operator.yaml
@@ -7464,7 +7464,7 @@ objects:
   cure: 'Install the chart ceph-csi-drivers with Rook''s values in the namespace of the operator, or apply csi-operator.yaml of your release. The pods follow by themselves.'
   run:
   - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# with Helm from Rook 1.20, if that chart is not installed: helm -n {operator_ns} upgrade --install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/charts/ceph-csi-drivers/values.yaml'
+  - '# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
   source: https://github.com/rook/rook/blob/master/Documentation/Upgrade/rook-upgrade.md
 - object: ServiceAccount ceph-csi-controller-manager
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
@@ -7490,7 +7490,7 @@ objects:
   cure: 'Install the chart ceph-csi-drivers with Rook''s values, or apply csi-operator.yaml of your release; then restart the controller pods.'
   run:
   - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# with Helm from Rook 1.20, if that chart is not installed: helm -n {operator_ns} upgrade --install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/charts/ceph-csi-drivers/values.yaml'
+  - '# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
   - '# then: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)'''
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
 - object: 'ClusterRole *-nodeplugin-cr'
@@ -7499,7 +7499,7 @@ objects:
   cure: 'Install the chart ceph-csi-drivers with Rook''s values, or apply csi-operator.yaml of your release.'
   run:
   - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# with Helm from Rook 1.20, if that chart is not installed: helm -n {operator_ns} upgrade --install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/charts/ceph-csi-drivers/values.yaml'
+  - '# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
 - object: ClusterRole ceph-csi-manager-role
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
@@ -7613,7 +7613,7 @@ objects:
   cure: 'Look whether the Driver exists; if not, install the chart ceph-csi-drivers or apply the Drivers in operator.yaml (Rook 1.19 and earlier: set ROOK_CSI_ENABLE_RBD "true").'
   run:
   - '# up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_RBD":"true"}}'''
-  - '# with Helm from Rook 1.20, if that chart is not installed: helm -n {operator_ns} upgrade --install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/charts/ceph-csi-drivers/values.yaml'
+  - '# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/driver_controller.go
 - object: 'CSIDriver *.cephfs.csi.ceph.com'
   made_by: the ceph-csi-operator from the Driver of that name; rook-ceph-operator in the classic layout
@@ -7621,7 +7621,7 @@ objects:
   cure: 'Look whether the Driver exists; if not, install the chart ceph-csi-drivers or apply the Drivers in operator.yaml (Rook 1.19 and earlier: set ROOK_CSI_ENABLE_CEPHFS "true").'
   run:
   - '# up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_CEPHFS":"true"}}'''
-  - '# with Helm from Rook 1.20, if that chart is not installed: helm -n {operator_ns} upgrade --install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/charts/ceph-csi-drivers/values.yaml'
+  - '# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/driver_controller.go
 - object: 'CSIDriver *.nfs.csi.ceph.com'
   made_by: the ceph-csi-operator from the Driver of that name; rook-ceph-operator in the classic layout
@@ -7641,7 +7641,7 @@ objects:
   made_by: the Helm chart ceph-csi-drivers or operator.yaml since Rook 1.20, rook-ceph-operator in 1.18 and 1.19
   needed_by: the ceph-csi-operator, for the defaults of all drivers
   cure: 'Install the chart ceph-csi-drivers with Rook''s values, or apply this object from operator.yaml of your release.'
-  run: ['# with Helm from Rook 1.20, if that chart is not installed: helm -n {operator_ns} upgrade --install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/charts/ceph-csi-drivers/values.yaml']
+  run: ['# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com']
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/operator.yaml
 - object: StorageClass rook-ceph-block
   made_by: you, from deploy/examples/csi/rbd/storageclass.yaml

@@ -1004,7 +1004,7 @@ messages:
   means: the CRDs of the ceph-csi-operator are missing or older than this Rook release needs
   cure: 'Manifests: apply csi-operator.yaml of the Rook release that runs. Helm: update the chart rook-ceph with its subchart ceph-csi-operator enabled. Then restart the operator.'
   run:
-  - '# without Helm: curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -'
+  - '# without Helm: curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -'
   - '# when the CRDs are there: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
   seen: 'failed to create/update cephConnection: failed to get ceph connection CR: no matches for kind "CephConnection" in version "csi.ceph.io/v1"'
   source: https://github.com/rook/rook/issues/16721
@@ -1921,8 +1921,8 @@ messages:
   cure: 'Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook release. The pods then appear within minutes; mounted volumes are not touched.'
   run:
   - '# with Helm: helm repo add ceph-csi-operator https://ceph.github.io/ceph-csi-operator'
-  - '# with Helm: helm upgrade --install ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/charts/ceph-csi-drivers/values.yaml'
-  - '# without Helm: curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -'
+  - '# with Helm, if the chart is not installed, and these driver names are the provisioners of your StorageClasses: helm install ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
+  - '# without Helm: curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -'
   seen: 'Error creating: pods "rook-ceph.rbd.csi.ceph.com-ctrlplugin-7c9d-" is forbidden: error looking up service account rook-ceph/rbd-ctrlplugin-sa: serviceaccount "rbd-ctrlplugin-sa" not found'
   source: https://github.com/rook/rook/issues/17644
 - says: 'serviceaccount "{account}-nodeplugin-sa" not found'
@@ -1931,8 +1931,8 @@ messages:
   cure: 'Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook release. The pods then appear within minutes.'
   run:
   - '# with Helm: helm repo add ceph-csi-operator https://ceph.github.io/ceph-csi-operator'
-  - '# with Helm: helm upgrade --install ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/charts/ceph-csi-drivers/values.yaml'
-  - '# without Helm: curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -'
+  - '# with Helm, if the chart is not installed, and these driver names are the provisioners of your StorageClasses: helm install ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
+  - '# without Helm: curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -'
   seen: 'Error creating: pods "rook-ceph.cephfs.csi.ceph.com-nodeplugin-" is forbidden: error looking up service account rook-ceph/cephfs-nodeplugin-sa: serviceaccount "cephfs-nodeplugin-sa" not found'
   source: https://github.com/rook/rook/issues/18081
 - says: 'conflicts with "rook" using'
@@ -10585,7 +10585,7 @@ objects:
   needed_by: 'the Rook operator since 1.18 and the ceph-csi-operator'
   cure: 'Apply csi-operator.yaml of the Rook release that runs, then restart the Rook operator.'
   run:
-  - '# without Helm: curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -'
+  - '# without Helm: curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -'
   - '# when the CRDs are there: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
   source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/csi-operator.yaml
 - object: 'CustomResourceDefinition *.objectbucket.io'

@@ -87,3 +87,16 @@ fn failing_an_mds_with_a_long_journal_warns_of_the_outage() {
 fn osd_memory_target_is_not_changed_in_the_database() {
     assert_all("osd_memory_target", |line| line.contains("ceph tell "));
 }
+
+#[test]
+fn helm_keeps_the_values_and_the_driver_names() {
+    let own_values = Regex::new(r"-reuse-values|-f <(your )?values>|-f [a-z-]+-values\.yaml").unwrap();
+    assert_all(r"helm (-n \S+ )?upgrade ", |line| own_values.is_match(line));
+    assert_all("ceph-csi-drivers/values.yaml", |line| line.contains("drivers.rbd.name=operator_ns1.rbd.csi.ceph.com"));
+}
+
+/// From Rook 1.18.0 to 1.19.2 the namespaces in this file have no `# namespace:operator` marker.
+#[test]
+fn the_csi_operator_is_applied_in_the_namespace_of_the_operator() {
+    assert_all(r"csi-operator\.yaml \|", |line| line.contains("s/namespace: rook-ceph$/namespace: operator_ns1/"));
+}
