@@ -600,20 +600,20 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'POOL_TOO_FEW_PGS'
   means: a pool has too few PGs for its data, and its autoscaler may only warn
-  cure: Set pg_autoscale_mode of the pool to on, in spec.parameters of the pool resource if it is set there.
+  cure: 'Set pg_autoscale_mode of the pool to on, in spec.parameters of the pool resource if it is set there. Ceph then starts to split or merge PGs at once, which moves data and slows clients.'
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
-  - '# if spec.parameters sets the mode: kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_autoscale_mode":"on"}}}'''
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pg_autoscale_mode on'
+  - '# when data may move, if spec.parameters sets the mode: kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_autoscale_mode":"on"}}}'''
+  - '# when data may move: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pg_autoscale_mode on'
   seen: '[WRN] POOL_TOO_FEW_PGS: 1 pools have too few placement groups'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'POOL_TOO_MANY_PGS'
   means: a pool has more PGs than its data needs, and its autoscaler may only warn
-  cure: Set pg_autoscale_mode of the pool to on, in spec.parameters of the pool resource if it is set there.
+  cure: 'Set pg_autoscale_mode of the pool to on, in spec.parameters of the pool resource if it is set there. Ceph then starts to split or merge PGs at once, which moves data and slows clients.'
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
-  - '# if spec.parameters sets the mode: kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_autoscale_mode":"on"}}}'''
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pg_autoscale_mode on'
+  - '# when data may move, if spec.parameters sets the mode: kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_autoscale_mode":"on"}}}'''
+  - '# when data may move: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pg_autoscale_mode on'
   seen: '[WRN] POOL_TOO_MANY_PGS: 1 pools have too many placement groups'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'TOO_MANY_PGS'
@@ -651,11 +651,11 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'MANY_OBJECTS_PER_PG'
   means: one pool has far more objects per PG than the others, so it has too few PGs
-  cure: Set pg_autoscale_mode of the pool to on, or raise its pg_num.
+  cure: 'Set pg_autoscale_mode of the pool to on, or raise its pg_num. Ceph then starts to split or merge PGs at once, which moves data and slows clients.'
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
-  - '# if spec.parameters sets the mode: kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_autoscale_mode":"on"}}}'''
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pg_autoscale_mode on'
+  - '# when data may move, if spec.parameters sets the mode: kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_autoscale_mode":"on"}}}'''
+  - '# when data may move: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pg_autoscale_mode on'
   seen: '[WRN] MANY_OBJECTS_PER_PG: 1 pools have many more objects per pg than average'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'POOL_TARGET_SIZE_BYTES_OVERCOMMITTED'
@@ -3063,10 +3063,10 @@ messages:
 - says: 'MDS internal heartbeat is not healthy'
   in: [rook-ceph-mds]
   means: 'the MDS is busy with one long task, such as replaying its journal or taking back many clients, and is then replaced before it is finished'
-  cure: 'Give it more time: set mds_heartbeat_grace and mds_beacon_grace to 300 with "ceph config set global", and disable the livenessProbe in spec.metadataServer of the CephFilesystem. Raise its memory limit if it was OOMKilled. Take the settings out when the rank is active.'
+  cure: 'If its rank is in replay, reconnect or rejoin, give it more time: set mds_heartbeat_grace and mds_beacon_grace to 300 with "ceph config set global", and disable the livenessProbe in spec.metadataServer of the CephFilesystem. Raise its memory limit if it was OOMKilled. Take the settings out when the rank is active. Until then an MDS failover takes five minutes in every filesystem.'
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global mds_heartbeat_grace 300'
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global mds_beacon_grace 300'
+  - '# only while a rank is in replay, reconnect or rejoin: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global mds_heartbeat_grace 300'
+  - '# and, though every MDS failover then takes five minutes: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global mds_beacon_grace 300'
   - '# if the probe kills it (this restarts the MDS): kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"livenessProbe":{"disabled":true}}}}'''
   - '# when the rank is active: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm global mds_heartbeat_grace'
   - '# and: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm global mds_beacon_grace'
@@ -3189,7 +3189,7 @@ messages:
   cure: 'Bring back OSDs that are down or out, or add some; the limit is three times mon_max_pg_per_osd on each OSD. To get the data back first, raise osd_max_pg_per_osd_hard_ratio from 3 to 10 for a time and restart the named OSDs one by one. Lower pg_num of large pools afterwards.'
   look: ['Setting osd_max_pg_per_osd_hard_ratio']
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_max_pg_per_osd_hard_ratio 10'
+  - '# if no OSD can be brought back or added, and the OSDs have the memory for more PGs: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_max_pg_per_osd_hard_ratio 10'
   - '# then, for one such OSD at a time: kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}'
   - '# when the OSDs carry fewer PGs again: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm osd osd_max_pg_per_osd_hard_ratio'
   seen: '[WRN] PENDING_CREATING_PGS: 240 PGs pending on creation'
@@ -3201,7 +3201,7 @@ messages:
   cure: 'Bring back OSDs that are down or out, or add some. To get the data back first, raise osd_max_pg_per_osd_hard_ratio from 3 to 10 for a time and restart this OSD. Lower pg_num of large pools afterwards.'
   look: ['Setting osd_max_pg_per_osd_hard_ratio']
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_max_pg_per_osd_hard_ratio 10'
+  - '# if no OSD can be brought back or added, and the OSDs have the memory for more PGs: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_max_pg_per_osd_hard_ratio 10'
   - '# then, for one such OSD at a time: kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}'
   - '# when the OSDs carry fewer PGs again: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm osd osd_max_pg_per_osd_hard_ratio'
   seen: 'osd.38 104288 maybe_wait_for_max_pg withhold creation of pg 104.8e6s8: 813 >= 750'
@@ -8585,22 +8585,30 @@ failures:
 - step: osd-start
   says: ['Startup probe failed']
   means: the kubelet ends it again and again, as its startup probe fails
-  cure: 'Let the startup probe wait longer: with failureThreshold 720 an OSD has two hours for its start, as Rook 1.9.3 and later allow it. Do not delete its pod meanwhile, since it would begin again'
-  run: ['kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"startupProbe":{"osd":{"probe":{"initialDelaySeconds":10,"periodSeconds":10,"timeoutSeconds":5,"failureThreshold":720}}}}}}''']
+  cure: 'Let the startup probe wait longer: failureThreshold 720 gives an OSD two hours to start, the default since Rook 1.9.3. The change makes Rook restart all OSDs. Do not delete the pod afterwards, as its start would begin again'
+  run:
+  - 'kubectl -n {ns} edit cephcluster {cluster}'
+  - '# or without an editor, if all OSDs may restart, which Rook does after this change: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"startupProbe":{"osd":{"probe":{"initialDelaySeconds":10,"periodSeconds":10,"timeoutSeconds":5,"failureThreshold":720}}}}}}'''
   seen: 'Startup probe failed: ceph daemon health check failed with the following output'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/prober/prober.go
 - step: osd-start
   says: ['admin_socket: invalid command']
   means: the kubelet ends it again and again, as its liveness probe fails while it is still starting
-  cure: 'Switch the liveness probe of the OSDs off until they have started: they may need long to replay their log. Do not delete their pods meanwhile, since they would begin again'
-  run: ['kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":true}}}}}''']
+  cure: 'Disable the liveness probe of the OSDs until they have started: replaying their log can take long. Then enable it again. Each of these changes makes Rook restart all OSDs, and an OSD that is starting begins again'
+  run:
+  - 'kubectl -n {ns} edit cephcluster {cluster}'
+  - '# or without an editor, if all OSDs may restart, which Rook does after this change: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":true}}}}}'''
+  - '# when all OSDs are up and the PGs are clean, as this restarts them again: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":false}}}}}'''
   seen: 'Liveness probe failed: no valid command found; 10 closest matches: 0 1 2 abort assert config diff admin_socket: invalid command'
   source: https://github.com/rook/rook/issues/9283
 - step: osd-start
   says: ['Liveness probe failed']
   means: the kubelet ends it again and again, as its liveness probe fails
-  cure: 'Switch the liveness probe of the OSDs off until they have started: they may need long to replay their log. Do not delete their pods meanwhile, since they would begin again'
-  run: ['kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":true}}}}}''']
+  cure: 'Disable the liveness probe of the OSDs until they have started: replaying their log can take long. Then enable it again. Each of these changes makes Rook restart all OSDs, and an OSD that is starting begins again'
+  run:
+  - 'kubectl -n {ns} edit cephcluster {cluster}'
+  - '# or without an editor, if all OSDs may restart, which Rook does after this change: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":true}}}}}'''
+  - '# when all OSDs are up and the PGs are clean, as this restarts them again: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":false}}}}}'''
   seen: 'Liveness probe failed: ceph daemon health check failed with the following output'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/prober/prober.go
 - step: osd-ports

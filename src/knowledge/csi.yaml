@@ -4142,15 +4142,15 @@ messages:
 - says: 'unexpected conversion version from "groupsnapshot.storage.k8s.io/'
   lasts: true
   means: 'snapshot-controller 8.6 writes group snapshots in version v1, which the conversion webhook beside it cannot convert'
-  cure: 'Switch the conversion off: webhook.enabled: false in a recent chart snapshot-controller, or spec.conversion.strategy: None in the CRD volumegroupsnapshotcontents. All versions have the same fields, so nothing is lost. Normal snapshots are not touched by this.'
-  run: ['kubectl patch crd volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io --type merge -p ''{"spec":{"conversion":{"strategy":"None","webhook":null}}}''']
+  cure: 'Switch the conversion off: webhook.enabled: false in a recent chart snapshot-controller, or spec.conversion.strategy: None in the CRD volumegroupsnapshotcontents. Do so only if no object is stored as v1beta1, whose fields differ. Normal snapshots are not affected.'
+  run: ['# only if status.storedVersions of this CRD does not list v1beta1: kubectl patch crd volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io --type merge -p ''{"spec":{"conversion":{"strategy":"None","webhook":null}}}''']
   seen: 'Status:Failure, Message: unexpected conversion version from "groupsnapshot.storage.k8s.io/v1" to "groupsnapshot.storage.k8s.io/v1beta2"'
   source: https://github.com/piraeusdatastore/helm-charts/issues/98
 - says: 'conversion webhook for groupsnapshot.storage.k8s.io/{version}, Kind={kind} failed'
   lasts: true
   means: 'the CRD of group snapshots names a webhook that converts between versions, and since external-snapshotter 8.6 there is none and none is needed'
-  cure: 'Set spec.conversion.strategy: None in the CRD volumegroupsnapshotcontents and remove spec.conversion.webhook, or apply the CRDs of external-snapshotter 8.6 as they are. Normal snapshots are not touched by this.'
-  run: ['kubectl patch crd volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io --type merge -p ''{"spec":{"conversion":{"strategy":"None","webhook":null}}}''']
+  cure: 'First check that no object is stored as v1beta1, whose fields differ. Set spec.conversion.strategy: None in the CRD volumegroupsnapshotcontents and remove spec.conversion.webhook, or apply the CRDs of external-snapshotter 8.6 as they are. Normal snapshots are not touched by this.'
+  run: ['# only if status.storedVersions of this CRD does not list v1beta1: kubectl patch crd volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io --type merge -p ''{"spec":{"conversion":{"strategy":"None","webhook":null}}}''']
   seen: 'conversion webhook for groupsnapshot.storage.k8s.io/v1, Kind=VolumeGroupSnapshotContent failed: Post "https://snapshot-controller-conversion-webhook.kube-system.svc:443/convert?timeout=30s": service "snapshot-controller-conversion-webhook" not found'
   source: https://github.com/home-operations/miroir/pull/287
 - says: '"volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io" is invalid: {...}spec.conversion.strategy: Required value'

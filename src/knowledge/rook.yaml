@@ -1313,8 +1313,8 @@ messages:
   source: 'https://github.com/rook/rook/issues/13088'
 - says: 'failed to set pg_num_min on pool "{pool}" to {...}specified pg_num_min {least} > pg_num {now}'
   means: 'pool {pool} has {now} placement groups (pg_num), and Rook asks for at least {least}'
-  cure: 'Run "ceph osd pool set {pool} pg_num {least}"; the operator then goes on by itself.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pg_num {least}']
+  cure: 'Run "ceph osd pool set {pool} pg_num {least}"; the operator then goes on by itself. Splitting the PGs moves data.'
+  run: ['# when data may move: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pg_num {least}']
   seen: 'failed to create metadata pools: failed to set pg_num_min on pool ".rgw.root" to "8": failed to set pool property "pg_num_min" on pool ".rgw.root". . Error EINVAL: specified pg_num_min 8 > pg_num 1: exit status 22'
   source: https://github.com/rook/rook/issues/16162
 - says: '''pgp_num'' must be greater than 0 and lower or equal than ''pg_num'''
@@ -8391,8 +8391,8 @@ messages:
   lasts: true
   releases: 'rook >=1.8.2, rook <1.8.10'
   means: 'this release of Rook gives an OSD only 90 seconds to start, and kills it while it still repairs or reads its database'
-  cure: 'Set spec.healthCheck.startupProbe.osd.probe.failureThreshold of the CephCluster to 720, which is two hours. Rook 1.8.10, 1.9.3 and later do so by themselves. Do not delete the pod: it would begin again.'
-  run: ['kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"startupProbe":{"osd":{"probe":{"failureThreshold":720}}}}}}''']
+  cure: 'Set spec.healthCheck.startupProbe.osd.probe.failureThreshold of the CephCluster to 720, which is two hours and the default since Rook 1.8.10 and 1.9.3. The change makes Rook restart all OSDs. Do not delete the pod afterwards, as its start would begin again.'
+  run: ['# if all OSDs may restart, which Rook does after this change: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"startupProbe":{"osd":{"probe":{"failureThreshold":720}}}}}}''']
   seen: 'Container osd failed startup probe, will be restarted'
   source: https://github.com/rook/rook/commit/28e721d87
 - says: 'Container osd failed startup probe'
@@ -8400,8 +8400,8 @@ messages:
   lasts: true
   releases: 'rook >=1.9.0, rook <1.9.3'
   means: 'this release of Rook gives an OSD only 90 seconds to start, and kills it while it still repairs or reads its database'
-  cure: 'Set spec.healthCheck.startupProbe.osd.probe.failureThreshold of the CephCluster to 720, which is two hours. Rook 1.8.10, 1.9.3 and later do so by themselves. Do not delete the pod: it would begin again.'
-  run: ['kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"startupProbe":{"osd":{"probe":{"failureThreshold":720}}}}}}''']
+  cure: 'Set spec.healthCheck.startupProbe.osd.probe.failureThreshold of the CephCluster to 720, which is two hours and the default since Rook 1.8.10 and 1.9.3. The change makes Rook restart all OSDs. Do not delete the pod afterwards, as its start would begin again.'
+  run: ['# if all OSDs may restart, which Rook does after this change: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"startupProbe":{"osd":{"probe":{"failureThreshold":720}}}}}}''']
   seen: 'Container osd failed startup probe, will be restarted'
   source: https://github.com/rook/rook/commit/28e721d87
 - says: 'unknown command "/rook/rook" for "rook"'

@@ -100,3 +100,19 @@ fn helm_keeps_the_values_and_the_driver_names() {
 fn the_csi_operator_is_applied_in_the_namespace_of_the_operator() {
     assert_all(r"csi-operator\.yaml \|", |line| line.contains("s/namespace: rook-ceph$/namespace: operator_ns1/"));
 }
+
+/// They restart all OSDs, move data, lift a safety limit, delay every failover, or drop fields.
+#[test]
+fn commands_with_wide_effects_have_a_condition() {
+    assert_all(r#"Probe":\{"osd""#, |line| condition(line).contains("restart"));
+    let wide =
+        r#"pool set \S+ (pg_autoscale_mode on|pg_num)|config set .*(hard_ratio|mds_\w+_grace)|"strategy":"None""#;
+    assert_all(wide, |line| !condition(line).is_empty());
+}
+
+#[test]
+fn the_liveness_probe_of_the_osds_is_enabled_again() {
+    for run in RUNS.iter().map(|run| run.concat()) {
+        assert_eq!(run.contains(r#"{"osd":{"disabled":true"#), run.contains(r#"{"osd":{"disabled":false"#), "{run}");
+    }
+}
