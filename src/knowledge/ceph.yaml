@@ -274,7 +274,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'OSD_FULL'
   means: an OSD is 95 % full, so Ceph blocks all writes to the pools that use it
-  cure: 'Enlarge the disks or PVCs of the full OSDs and restart their pods, add OSDs, or delete data. If other OSDs are far emptier, the pool has too few placement groups: raise its pg_num or switch pg_autoscale_mode on. To get that done, raise the full ratio to 0.97 at most, and set it back to 0.95 afterwards.'
+  cure: 'Enlarge the disks or PVCs of the full OSDs and restart their pods, add OSDs, or delete data. If other OSDs are far emptier, the pool has too few placement groups: raise its pg_num or switch pg_autoscale_mode on. To get that done, raise the full ratio to 0.96 at most, and set it back to 0.95 afterwards.'
   look: ['CephCluster spec.storage.fullRatio']
   run:
   - '# to let writes and deletions through while you make room: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.96'
@@ -443,23 +443,23 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'PG_DAMAGED'
   means: a scrub found copies of an object that differ, mostly by a disk fault
-  cure: Repair the PG that the detail names, with `ceph pg repair` and its id; Ceph takes a good copy. `rados list-inconsistent-obj` tells which OSD had the bad one; check its disk. If the detail says recovery_unfound, do not repair but bring the missing OSD back.
+  cure: 'First find the OSD with the bad copy with "rados list-inconsistent-obj", and check its disk. Replace a failing disk, then run "ceph pg repair" for the PG: without a checksum Ceph may keep the wrong copy. If the PG is recovery_unfound, do not repair it but bring the missing OSD back.'
   run:
   - '# with the PG that is named, to see which OSD has the bad copy: kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty'
-  - '# unless it is recovery_unfound: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>'
+  - '# unless it is recovery_unfound, once no failing disk holds it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>'
   seen: '[ERR] PG_DAMAGED: Possible data damage: 1 pg inconsistent'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'OSD_SCRUB_ERRORS'
   means: a scrub found damaged or differing copies; PG_DAMAGED names the PG
-  cure: Repair the PG that PG_DAMAGED names, and check the disk of the OSD that held the bad copy.
+  cure: 'First find the OSD with the bad copy with "rados list-inconsistent-obj", and check its disk. Replace a failing disk, then run "ceph pg repair" for the PG: without a checksum Ceph may keep the wrong copy. If the PG is recovery_unfound, do not repair it but bring the missing OSD back.'
   run:
   - '# with the PG that is named, to see which OSD has the bad copy: kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty'
-  - '# unless it is recovery_unfound: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>'
+  - '# unless it is recovery_unfound, once no failing disk holds it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>'
   seen: '[ERR] OSD_SCRUB_ERRORS: 1 scrub errors'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'PG_RECOVERY_FULL'
   means: recovery stands still, because an OSD that should take data is full
-  cure: Add OSDs or delete data; recovery then goes on by itself. As a stopgap, raise the full ratio by one or two hundredths.
+  cure: 'Add OSDs or delete data; recovery then goes on by itself. As a stopgap, raise the full ratio to 0.96 at most.'
   look: ['CephCluster spec.storage.fullRatio']
   run:
   - '# when new disks are in the nodes: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
@@ -1053,8 +1053,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-pg.rst
 - says: 'candidate had a read error'
   means: the disk of one OSD could not return an object during a scrub; the other copies are whole
-  cure: Repair the PG, which writes the object again from a good copy. Check the disk of the OSD named as shard, and replace it if errors return.
-  run: ['# with the PG at the beginning of the line: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>']
+  cure: 'First check the disk of the OSD that is named as shard, and replace it if it is failing. Then run "ceph pg repair" for the PG at the beginning of the line, which rebuilds the object from the other OSDs.'
+  run: ['# with the PG at the beginning of the line, once no failing disk holds it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>']
   seen: 'log_channel(cluster) log [ERR] : 8.1f shard 4 soid 8:fe5a1e32:::rbd_data.1:head : candidate had a read error'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/pg-repair.rst
 - says: 'tick checking mon for new map'
@@ -4219,7 +4219,7 @@ messages:
   cure: 'Deep-scrub the PG with "ceph pg deep-scrub" and its id, and repair it if the scrub finds errors. Then restart its first OSD, which tries again. The data in use is not concerned.'
   run:
   - '# with the PG that is named: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg deep-scrub <pg>'
-  - '# if the scrub finds errors: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>'
+  - '# if the scrub finds errors, once no failing disk holds it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>'
   - '# then, with its first OSD: kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>'''
   seen: 'pg 2.5 is active+clean+snaptrim_error, acting [2,0,1]'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/pg-states.rst
@@ -4908,15 +4908,15 @@ messages:
 - says: 'candidate had a missing info key'
   lasts: true
   means: 'a copy of an object has lost what the OSD notes beside the data, mostly by a damaged database of that OSD'
-  cure: 'Repair the PG that stands at the beginning of the line, with "ceph pg repair" and its id; the copy is made anew. If the same OSD (shard) is named again, replace it once all PGs are active+clean without it.'
-  run: ['# with the PG at the beginning of the line: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>']
+  cure: 'Before any repair, check the disk with the bad copy, and replace it if it is failing. Repair the PG that stands at the beginning of the line, with "ceph pg repair" and its id; the copy is made anew. If the same OSD (shard) is named again, replace it once all PGs are active+clean without it.'
+  run: ['# with the PG at the beginning of the line, once no failing disk holds it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>']
   seen: '2.1a shard 3 soid 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:head : candidate had a missing info key'
   source: https://github.com/ceph/ceph/blob/main/src/osd/scrubber/scrub_backend.cc
 - says: 'candidate had an ec {kind} mismatch'
   lasts: true
   means: 'a part of an object in an erasure-coded pool does not fit its checksum ({kind}), mostly by a disk fault'
-  cure: 'Repair the PG that stands at the beginning of the line, with "ceph pg repair" and its id: the part is computed anew from the others. Check the disk of the OSD that is named as shard.'
-  run: ['# with the PG at the beginning of the line: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>']
+  cure: 'First check the disk of the OSD that is named as shard, and replace it if it is failing. Then run "ceph pg repair" for the PG at the beginning of the line, which rebuilds the object from the other OSDs.'
+  run: ['# with the PG at the beginning of the line, once no failing disk holds it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>']
   seen: '7.4s1 shard 5(1) soid 7:21b3c4d5:::rbd_data.7.9f1a.0000000000000007:head : candidate had an ec hash mismatch'
   source: https://github.com/ceph/ceph/blob/main/src/osd/scrubber/scrub_backend.cc
 - says: ': expected clone {clone} {count} missing'
@@ -4931,7 +4931,7 @@ messages:
   cure: 'Deep-scrub the PG with "ceph pg deep-scrub" and its id, and repair it if the scrub finds errors. Then restart its first OSD, which tries again. The data in use is not concerned.'
   run:
   - '# with the PG that is named: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg deep-scrub <pg>'
-  - '# if the scrub finds errors: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>'
+  - '# if the scrub finds errors, once no failing disk holds it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>'
   - '# then, with its first OSD: kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>'''
   seen: 'log_channel(cluster) log [ERR] : trim_object: Can not trim 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:1b repair needed (no obc)'
   source: https://github.com/ceph/ceph/blob/main/src/osd/PrimaryLogPG.cc
@@ -5894,10 +5894,10 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/src/mds/DamageTable.cc
 - says: 'image has watchers - not removing'
   means: 'a client still has the image open: a node that maps it, a mirror daemon, or one that died less than half a minute ago'
-  cure: 'See with "rbd status" and the image which address it is. End the pod that uses the volume there. If that node is dead for good, block its address with "ceph osd blocklist add", and delete then.'
+  cure: 'See with "rbd status" and the image which address it is. End the pod that uses the volume there. If that node is dead for good, block its address with "ceph osd blocklist add", and delete then. A blocklist entry expires after one hour unless you give a time in seconds.'
   run:
   - '# to see who has it open: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {pool}/<image>'
-  - '# only if that node is dead for good: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address>'
+  - '# only if that node is dead for good, with a time that outlasts the repair (else one hour): kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>'
   seen: 'librbd::image::PreRemoveRequest: 0x5581 check_image_watchers: image has watchers - not removing'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/image/PreRemoveRequest.cc
 - says: 'image has snapshots - not removing'
@@ -8057,7 +8057,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the making of an OSD on this disk broke off earlier, so that it has a label but no OSD'
-  cure: 'Read in the line which disk it is. If "ceph osd metadata" names no OSD on it, wipe that disk and restart the operator, which prepares it again. Wipe nothing if Ceph has forgotten OSDs that once ran: the monitors have then lost their store.'
+  cure: 'Read in the line which disk it is. Device names can change at a reboot, so compare its serial number with device_ids in "ceph osd metadata", and the osd_uuid of its label ("ceph-bluestore-tool show-label") with "ceph osd dump". Only if neither matches an OSD, and no other Ceph cluster uses the disk, wipe it and restart the operator, which prepares it again. Wipe nothing if Ceph has forgotten OSDs that once ran: the monitors have then lost their store.'
   run:
   - 'lsblk -o NAME,SIZE,SERIAL,FSTYPE  # on {node}'
   - '# when the disk is empty: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
@@ -8215,7 +8215,7 @@ messages:
   cure: 'If the OSD runs, start a deep scrub of it and repair what that finds. If it stops on missing maps or PGs afterwards, replace it once all PGs are active+clean without it. Use disks with power loss protection, or turn their write cache off.'
   run:
   - '# if the OSD runs: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd deep-scrub {osd}'
-  - '# for each PG that is then inconsistent: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>'
+  - '# for each PG that is then inconsistent, once no failing disk holds it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>'
   seen: 'rocksdb: [db/db_impl/db_impl_open.cc:983] db.wal/000039.log: dropping 12334 bytes; Corruption: error in middle of record'
   source: https://github.com/facebook/rocksdb/blob/v7.9.2/db/db_impl/db_impl_open.cc
 - says: 'osd.{id} {epoch} mon_cmd_maybe_osd_create fail: {...}access denied'
@@ -8837,8 +8837,8 @@ faults:
   if: ['Ceph health.checks.OSD_SCRUB_ERRORS', 'Setting osd_scrub_auto_repair = true', 'Setting osd_scrub_begin_hour > 0']
   explains: [CEPH005]
   means: 'damage that a scrub found is not repaired until the hours that osd_scrub_begin_hour allows, as this release holds automatic repairs to them too'
-  cure: 'Start the repair by hand with "ceph pg repair" for each inconsistent PG, which works at any time. Ceph 20.2.3 and later repair at all hours.'
-  run: ['# for each inconsistent PG: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>']
+  cure: 'Before any repair, check the disk with the bad copy, and replace it if it is failing. Start the repair by hand with "ceph pg repair" for each inconsistent PG, which works at any time. Ceph 20.2.3 and later repair at all hours.'
+  run: ['# for each inconsistent PG, once no failing disk holds it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>']
   source: https://github.com/ceph/ceph/pull/69160
 - fault: ssd-capacity-measured-too-low
   releases: 'ceph >=17.2.0, ceph <20.2.0'

@@ -369,7 +369,7 @@ messages:
 # Mapping RBD images on a node
 - says: 'rbd image {image} is still being used'
   means: another node still has the image open, often one that crashed or lost its network
-  cure: Delete the old pod on the node that "rbd status" shows as watcher. If that node is dead for certain, taint it with node.kubernetes.io/out-of-service or block its address with "ceph osd blocklist add"; never while it may still write.
+  cure: 'Delete the old pod on the node that "rbd status" shows as watcher. If that node is dead for certain, taint it with node.kubernetes.io/out-of-service or block its address with "ceph osd blocklist add"; never while it may still write. A blocklist entry expires after one hour unless you give a time in seconds.'
   run:
   - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {image}'
   - '# for the old pod on the node of that watcher: kubectl -n {claim_ns} delete pod <pod>'

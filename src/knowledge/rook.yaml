@@ -5326,7 +5326,7 @@ messages:
   if: ['Ceph health.checks.PG_DAMAGED.summary.message has inconsistent']
   lasts: true
   means: 'scrubbing found copies of objects that differ, and Rook creates and changes nothing while Ceph reports an error'
-  cure: 'See with ceph health detail which PGs are inconsistent, and let Ceph repair them one by one: ceph pg repair ID. If errors come back on the same OSD, its disk is failing and should be replaced. Rook then goes on by itself.'
+  cure: 'Before any repair, check the disk with the bad copy, and replace it if it is failing. See with ceph health detail which PGs are inconsistent, and let Ceph repair them one by one: ceph pg repair ID. If errors come back on the same OSD, its disk is failing and should be replaced. Rook then goes on by itself.'
   run:
   - '# for each inconsistent PG, once no failing disk holds it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>'
   - '# to see which copy is wrong: kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty'
@@ -5336,9 +5336,9 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: 'an OSD is full, so Ceph takes no more data, and Rook creates and changes nothing meanwhile'
-  cure: 'Add OSDs, or delete volumes, snapshots or buckets that nobody needs. To be able to delete at all, raise the limit a little for the time being with ceph osd set-full-ratio 0.97, and take that back afterwards.'
+  cure: 'Add OSDs, or delete volumes, snapshots or buckets that nobody needs. To be able to delete at all, raise the limit a little for the time being with ceph osd set-full-ratio 0.96, and take that back afterwards.'
   run:
-  - '# only to be able to delete: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.97'
+  - '# only to be able to delete: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.96'
   - '# when there is room again: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.95'
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["OSD_FULL":{"ERROR" "1 full osd(s)"}]}'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/controller_utils.go
@@ -5592,7 +5592,7 @@ messages:
   if: ['Ceph health.checks.PG_DAMAGED.summary.message has inconsistent']
   lasts: true
   means: 'scrubbing found copies that differ, and spec.upgradeOSDRequiresHealthyPGs lets no OSD be updated before all PGs are clean'
-  cure: 'Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. The update then goes on by itself. If errors come back on one OSD, replace its disk.'
+  cure: 'Before any repair, check the disk with the bad copy, and replace it if it is failing. Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. The update then goes on by itself. If errors come back on one OSD, replace its disk.'
   run:
   - '# for each inconsistent PG, once no failing disk holds it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>'
   - '# to see which copy is wrong: kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty'
@@ -6315,7 +6315,7 @@ messages:
   if: ['Ceph health.checks.PG_DAMAGED.summary.message has inconsistent']
   lasts: true
   means: 'scrubbing found copies that differ, which do not count as clean, and Rook allows no next drain before all PGs are clean'
-  cure: 'Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. Rook then allows the drain by itself. If errors come back on one OSD, replace its disk.'
+  cure: 'Before any repair, check the disk with the bad copy, and replace it if it is failing. Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. Rook then allows the drain by itself. If errors come back on one OSD, replace its disk.'
   run:
   - '# for each inconsistent PG, once no failing disk holds it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>'
   - '# to see which copy is wrong: kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty'
@@ -6325,7 +6325,7 @@ messages:
   if: ['Ceph health.checks.PG_DAMAGED.summary.message has inconsistent']
   lasts: true
   means: 'scrubbing found copies that differ, which do not count as clean, and Rook allows no drain here before all PGs are clean'
-  cure: 'Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. Rook then allows the drain by itself. If errors come back on one OSD, replace its disk.'
+  cure: 'Before any repair, check the disk with the bad copy, and replace it if it is failing. Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. Rook then allows the drain by itself. If errors come back on one OSD, replace its disk.'
   run:
   - '# for each inconsistent PG, once no failing disk holds it: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>'
   - '# to see which copy is wrong: kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty'
@@ -8208,7 +8208,7 @@ messages:
   run:
   - '# on Rook 1.12, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.8'
   - '# then, on the external cluster, with the script of that release: python3 create-external-cluster-resources.py --upgrade'
-  - '# until then, on the external cluster, only for the lost node: ceph osd blocklist add <address of the node>'
+  - '# until then, on the external cluster, only for the lost node, with a time that outlasts the repair (else one hour): ceph osd blocklist add <address of the node> <seconds>'
   seen: 'failed to fence rbd volumes: failed to list watchers for pool/imageName replicapool/csi-vol-1: exit status 1'
   source: https://github.com/rook/rook/commit/ef4dd76df
 - says: 'failed to create assimilateConf temp dir for'

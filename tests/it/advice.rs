@@ -5,7 +5,7 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 use regex::Regex;
-use rookdoctor::knowledge::{self, Words, commands};
+use rookdoctor::knowledge::{self, Versions, Words, commands};
 
 /// The text of every knowledge file.
 static FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
@@ -115,4 +115,35 @@ fn the_liveness_probe_of_the_osds_is_enabled_again() {
     for run in RUNS.iter().map(|run| run.concat()) {
         assert_eq!(run.contains(r#"{"osd":{"disabled":true"#), run.contains(r#"{"osd":{"disabled":false"#), "{run}");
     }
+}
+
+/// The cause and the fix that are printed for a line, where no condition can be checked.
+fn advice(line: &str, said_in: &str) -> String {
+    let meanings = knowledge::all().meanings(line, &[said_in], &Versions::new());
+    let best = meanings.iter().map(|meaning| meaning.message).find(|message| message.conditions.is_empty());
+    best.map(|it| format!("{}. {}", it.means.template(), it.cure.template())).unwrap_or_default()
+}
+
+/// At 0.97, `osd_failsafe_full_ratio`, an OSD refuses every write.
+#[test]
+fn the_full_ratio_stays_below_the_failsafe() {
+    assert_all("set-full-ratio", |line| line.contains("ratio 0.95") || line.contains("ratio 0.96"));
+}
+
+#[test]
+fn a_damaged_pg_is_repaired_after_its_disks_are_checked() {
+    let inconsistent = "(inconsistent PG|then inconsistent:|finds errors|recovery_unfound).*pg repair";
+    assert_all(inconsistent, |line| condition(line).contains("no failing disk"));
+}
+
+/// Without a time the entry expires after an hour, and the node can write again.
+#[test]
+fn a_blocklist_entry_has_a_duration() {
+    assert_all("blocklist add", |line| line.contains("<seconds>"));
+}
+
+#[test]
+fn a_disk_is_identified_by_its_serial_number_before_it_is_wiped() {
+    let line = "device /dev/sdb does not have all BlueStore data needed to be a valid OSD";
+    assert!(advice(line, "rook-ceph-osd-prepare").contains("serial number"));
 }
