@@ -3285,7 +3285,7 @@ messages:
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - '# for a mirrored image: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {pool}/<image>'
-  - '# otherwise: blockdev --getro <device>; dmesg -T | tail -30  # on {node}'
+  - '# otherwise: blockdev --getro <device> && dmesg -T | tail -30  # on {node}'
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/x/globalmount: /dev/rbd3 is write-protected but explicit read-write mode requested.'
   source: https://github.com/util-linux/util-linux/blob/master/libmount/src/context_mount.c
 - says: 'New size results in too many block group descriptors'

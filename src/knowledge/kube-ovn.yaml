@@ -578,7 +578,8 @@ messages:
   means: this member of ovn-central never got into the database cluster, since the members it asks are gone or do not know it
   cure: 'Check that the other ovn-central pods are Ready and that ports 6643 and 6644 are open between the control-plane nodes. Remove members that no longer exist with cluster/kick on the leader, then delete this pod.'
   run:
-  - '# for a member that no longer exists: kubectl ko nb kick <server id>; kubectl ko sb kick <server id>'
+  - '# for a member that no longer exists: kubectl ko nb kick <server id>'
+  - '# and, with its id in the southbound database: kubectl ko sb kick <server id>'
   - '# then, while the others have a leader: kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}'
   seen: 'sb health check failed: stuck in joining state'
   source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/ovn-healthcheck.sh

@@ -5445,7 +5445,9 @@ failures:
   name: threads
   means: threads or process ids
   cure: raise the limit on the host that is smallest (kernel.pid_max, kernel.threads-max, TasksMax of the runtime, or podPidsLimit of the kubelet), then delete the pods that failed
-  run: ['sysctl kernel.pid_max kernel.threads-max; systemctl show containerd kubelet -p TasksMax  # on {node}', '# if it is kernel.pid_max: echo ''kernel.pid_max = 4194303'' | sudo tee /etc/sysctl.d/90-ceph-pids.conf && sudo sysctl --system  # on {node}']
+  run:
+  - 'sysctl kernel.pid_max kernel.threads-max; systemctl show containerd kubelet -p TasksMax  # on {node}'
+  - '# if it is kernel.pid_max: sudo sh -c ''echo kernel.pid_max=4194303 > /etc/sysctl.d/90-ceph-pids.conf'' && sudo sysctl --system  # on {node}'
   seen: 'Thread::try_create(): pthread_create failed with error 11'
   source: https://github.com/ceph/ceph/blob/main/src/common/Thread.cc
 - step: node-room

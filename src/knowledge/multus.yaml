@@ -2761,7 +2761,7 @@ messages:
   cure: Restart the kubelet on the node. If it goes on, stop the kubelet, remove /var/lib/kubelet/pod-resources/kubelet.sock and start it again; running pods stay up meanwhile.
   run:
   - 'systemctl restart kubelet  # on {node}'
-  - '# if it goes on: systemctl stop kubelet; rm -f /var/lib/kubelet/pod-resources/kubelet.sock; systemctl start kubelet  # on {node}'
+  - '# if it goes on: systemctl stop kubelet && rm -f /var/lib/kubelet/pod-resources/kubelet.sock && systemctl start kubelet  # on {node}'
   seen: 'getPodResources: failed to list pod resources, &{0xc000398000}.Get(_) = _, rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/717
 - says: 'no ''type''; perhaps this is supposed to be a .conflist?'
@@ -3029,7 +3029,7 @@ messages:
   cure: Delete the kube-flannel pod, so that it gets a new token. If that fails too, make sa.key and sa.pub (the flags --service-account-key-file) the same on all control-plane nodes and restart their API servers; look at the clocks as well.
   run:
   - 'kubectl delete pod -A -l app=flannel --field-selector spec.nodeName={node}'
-  - '# if that fails too, with kubeadm, to compare on all control-plane nodes: sha256sum /etc/kubernetes/pki/sa.pub; date -u'
+  - '# if that fails too, with kubeadm, to compare on all control-plane nodes: sha256sum /etc/kubernetes/pki/sa.pub && date -u'
   seen: 'Failed to create SubnetManager: error retrieving pod spec for ''kube-flannel/kube-flannel-ds-6s6vr'': Unauthorized'
   source: https://github.com/flannel-io/flannel/issues/1797
 - says: 'error retrieving pod spec for {...}i/o timeout'

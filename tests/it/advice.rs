@@ -147,3 +147,12 @@ fn a_disk_is_identified_by_its_serial_number_before_it_is_wiped() {
     let line = "device /dev/sdb does not have all BlueStore data needed to be a valid OSD";
     assert!(advice(line, "rook-ceph-osd-prepare").contains("serial number"));
 }
+
+/// Without `interactive_comments`, zsh takes `#` for a command that fails. What follows `&&` is skipped, but what follows
+/// `;`, `||` or `|` runs.
+#[test]
+fn a_comment_runs_no_second_command_in_zsh() {
+    let quoted = Regex::new(r#"[ =]'[^']*'|"[^"]*""#).unwrap();
+    let runs = Regex::new(r";|\|\||\| (sudo|tee|sh|bash)\b").unwrap();
+    assert_all("^#", |line| !runs.is_match(&quoted.replace_all(line, "")));
+}
