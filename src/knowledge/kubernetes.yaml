@@ -2384,11 +2384,11 @@ messages:
   run: ['# to correct spec.chart.spec.version, unless Git holds this HelmRelease: kubectl -n <namespace> edit helmreleases.helm.toolkit.fluxcd.io <name>']
   seen: 'chart pull error: failed to get chart version for remote reference: no ''rook-ceph'' chart with version matching ''1.18.99'' found'
   source: https://github.com/fluxcd/source-controller/blob/main/internal/helm/repository/chart_repository.go
-- says: 'Referenced secret {secret} not found'
+- says: 'Referenced secret {where}/{secret} not found'
   lasts: true
   means: 'the Secret {secret} with the certificate authority does not exist, so cert-manager signs nothing'
   cure: 'Create that Secret with tls.crt and tls.key, or correct ca.secretName of the issuer. For a ClusterIssuer it must lie in the namespace of cert-manager.'
-  run: ['# with certificate and key of the authority: kubectl -n <namespace> create secret tls {secret} --cert=<certificate file> --key=<key file>']
+  run: ['# with certificate and key of the authority: kubectl -n {where} create secret tls {secret} --cert=<certificate file> --key=<key file>']
   seen: 'Referenced secret cert-manager/root-ca not found: secret "root-ca" not found'
   source: https://github.com/cert-manager/cert-manager/blob/master/pkg/controller/certificaterequests/ca/ca.go
 - says: 'The CertificateRequest was denied by an approval controller'

@@ -2989,7 +2989,7 @@ messages:
   - '# then, to restart every Flannel pod: kubectl -n {object_ns} rollout restart daemonset kube-flannel-ds'
   seen: 'Failed to create SubnetManager: error parsing subnet config: invalid character ''}'' looking for beginning of object key string'
   source: https://github.com/flannel-io/flannel/blob/master/Documentation/troubleshooting.md
-- says: 'no IPv4 addresses found for interface {iface} retrying'
+- says: 'no IPv4 addresses found for interface {iface}, retrying'
   means: 'interface {iface}, over which Flannel links the nodes, has lost its address on this node'
   cure: 'Give {iface} its address back (DHCP lease, netplan or NetworkManager, a cable); Flannel then makes its tunnel again by itself.'
   run: ['ip addr show dev {iface}  # on {node}']

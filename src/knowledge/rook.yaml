@@ -2870,14 +2870,14 @@ messages:
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'Startup probe failed: RGW health check failed with error code: 7. the RGW likely cannot be reached by clients'
   source: 'https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw-probe.sh'
-- says: 'unable to lookup secret for object store "{store}" rgwConfigFromSecret'
+- says: 'unable to lookup secret for object store "{where}/{store}" rgwConfigFromSecret'
   lasts: true
   means: 'spec.gateway.rgwConfigFromSecret of the object store {store} names a Secret or a key that does not exist'
   cure: 'Make the Secret with that key in the namespace of the object store, or correct spec.gateway.rgwConfigFromSecret. The operator then goes on by itself.'
   look: ['CephObjectStore/{store} spec.gateway.rgwConfigFromSecret']
   run:
-  - '# if the Secret is missing: kubectl -n {ns} create secret generic <secret> --from-file=<key>=<file>'
-  - '# if its name or key is wrong: kubectl -n {ns} edit cephobjectstore {store}'
+  - '# if the Secret is missing: kubectl -n {where} create secret generic <secret> --from-file=<key>=<file>'
+  - '# if its name or key is wrong: kubectl -n {where} edit cephobjectstore {store}'
   seen: 'unable to lookup secret for object store "rook-ceph/my-store" rgwConfigFromSecret "rgw_keystone_admin_password": key "password" not found in secret "keystone"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/config.go
 - says: 'Cannot find keystone secret'
@@ -5209,7 +5209,7 @@ messages:
   run: ['# if someone took the filesystem down and that work is over: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} joinable true']
   seen: 'failed to upgrade MDS cluster for filesystem "myfs": failed to get mds id from rank 0: failed to get mds gid from rank 0'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/mds/mds.go
-- says: 'USER should make sure the Ceph fs max_mds property is set to {count}'
+- says: 'USER should make sure the Ceph fs max_mds property is set to {count}.'
   means: 'Ceph did not take the number of active MDSes that Rook wanted to set after the update'
   cure: 'Set it by hand once the filesystem is healthy: ceph fs set NAME max_mds {count}. Until then fewer MDSes serve it, which is slower but does no harm.'
   run: ['# when the filesystem is healthy: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds {count}']
@@ -5445,11 +5445,11 @@ messages:
   cure: 'The CephCluster itself is removed. Directories under dataDirHostPath and the disks of the old cluster stay as they are; before a new cluster uses these nodes, clean them by hand as the teardown guide says, and only after making sure that nobody needs that data.'
   seen: 'failed to get mon secret. skip cluster cleanup. remove finalizer. failed to get cluster info: not expected to create new cluster info and did not find existing secret'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/controller.go
-- says: 'no owner founf on secret "{secret}"'
+- says: 'no owner founf on secret "{where}/{secret}"'
   lasts: true
   means: 'the Secret for the key of the CephClient was there before, made by someone else, and Rook does not overwrite it'
   cure: 'If nobody needs what the Secret {secret} holds, delete it, and Rook makes it anew. Else keep it, and create the CephClient with another name in spec.secretName.'
-  run: ['# if nobody needs what it holds: kubectl -n {ns} delete secret {secret}']
+  run: ['# if nobody needs what it holds: kubectl -n {where} delete secret {secret}']
   seen: 'failed to create or update client "app": no owner founf on secret "rook-ceph/app-ceph-key"'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/secret.go
 - says: 'Topology conflict detected, but skipping failure since OSDs already exist'

@@ -5,7 +5,7 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 use regex::Regex;
-use rookdoctor::knowledge::{self, Versions, Words, commands};
+use rookdoctor::knowledge::{self, Message, Versions, Words, commands};
 
 /// The text of every knowledge file.
 static FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
@@ -155,4 +155,37 @@ fn a_comment_runs_no_second_command_in_zsh() {
     let quoted = Regex::new(r#"[ =]'[^']*'|"[^"]*""#).unwrap();
     let runs = Regex::new(r";|\|\||\| (sudo|tee|sh|bash)\b").unwrap();
     assert_all("^#", |line| !runs.is_match(&quoted.replace_all(line, "")));
+}
+
+/// Every message that has commands.
+fn messages() -> impl Iterator<Item = Message> {
+    let sections = FILES.iter().flat_map(|text| text.split("\n- says: ").skip(1));
+    sections.filter(|rest| rest.contains("\n  run:")).map(|rest| {
+        let mut lines = rest.lines();
+        let says = lines.next().unwrap();
+        let fields: Vec<&str> = lines.take_while(|line| line.starts_with(' ')).collect();
+        serde_saphyr::from_str(&format!("  says: {says}\n{}", fields.join("\n"))).unwrap()
+    })
+}
+
+/// No value takes the punctuation of its sentence along, and no `namespace/name` stands where kubectl wants a name.
+#[test]
+fn commands_filled_from_their_own_example_are_well_formed() {
+    let verbs = "create secret|create|edit|delete|patch|get|describe|label|annotate|scale";
+    let wants_name = Regex::new(&format!(r"kubectl (-n \S+ )?(({verbs}) [a-z][a-z0-9.-]*|-n) VALUE")).unwrap();
+    let (mut words, mut wrong) = (WORDS.clone(), Vec::new());
+    for message in messages().filter(|message| message.says.names().next().is_some()) {
+        let (_, found) = message.says.find(&message.seen.replace("\\\"", "\"")).unwrap();
+        for (name, value) in found {
+            let before = words.insert(name.clone(), "VALUE".to_owned()).unwrap();
+            let lines = commands(&message.run, &words);
+            words.insert(name, before);
+            let is_malformed = |line: &&String| {
+                (line.contains("VALUE") && value.ends_with(['.', ',', ':', ';']))
+                    || (value.contains('/') && wants_name.is_match(line))
+            };
+            wrong.extend(lines.iter().filter(is_malformed).map(|line| line.replace("VALUE", &value)));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
 }
