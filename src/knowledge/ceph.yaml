@@ -748,20 +748,10 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
 - says: 'MDS_READ_ONLY'
   means: an MDS could not write to its metadata pool and went read-only
-  cure: Repair the cause first; a full pool or OSD is the usual one. Then delete the MDS pod that the detail names, since it does not leave this mode by itself.
+  cure: 'Read the error after "unhandled write error" in the log of the MDS, and fix that first. Then delete the MDS pod that the detail names, since it does not leave this mode by itself.'
   run: ['# when the cause is repaired, with the MDS that is named: kubectl -n {ns} delete pod -l ''app=rook-ceph-mds,mds=<name>''']
   seen: '[WRN] MDS_READ_ONLY: 1 MDSs are read only'
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
-- says: 'MDS_READ_ONLY:'
-  if: ['Ceph health.checks.OSD_FULL']
-  lasts: true
-  means: 'an OSD is full, so the MDS could not write and keeps the filesystem read-only'
-  cure: 'Add OSDs first, since deleted files free no space while the filesystem is read-only. When OSD_FULL is gone, let a standby take over with "ceph mds fail".'
-  run:
-  - '# when new disks are in the nodes: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# when OSD_FULL is gone, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>'
-  seen: '[WRN] MDS_READ_ONLY: 1 MDSs are read only'
-  source: 'https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst'
 - says: 'MDS_TRIM'
   means: the MDS journal grows faster than it can be written back, since the metadata pool is slow or a client holds on
   cure: 'Repair slow or missing OSDs of the metadata pool, best on SSDs. Evict or remount a client that MDS_CLIENT_* names. If requests are blocked though the OSDs are well, restart the MDS with "ceph mds fail NAME:RANK", and the standby takes over. After heavy load alone it shrinks by itself. A restart is the last resort: the rank is offline until the standby has replayed the whole journal, which can take hours.'
@@ -2156,7 +2146,7 @@ messages:
   source: 'https://github.com/ceph/ceph/blob/main/src/auth/cephx/CephxProtocol.cc'
 - says: 'going readonly because internal IO failed'
   in: [rook-ceph-mds]
-  means: 'the MDS could not write its list of deleted files, so it frees no space any more; the error in the message tells why, mostly a full pool or a blocked client'
+  means: 'the MDS could not write its list of deleted files, so it frees no space any more; the error in the message tells why'
   cure: 'Bring the metadata pool back first: free space if OSDs are full, and get all its PGs active. Then delete the pod of the active MDS, so that a standby takes over and writes again.'
   run: ['# when the metadata pool takes writes again: kubectl -n {object_ns} rollout restart {workload}']
   seen: 'mds.0.purge_queue operator(): going readonly because internal IO failed: No space left on device'
@@ -3933,16 +3923,16 @@ messages:
   source: https://github.com/rook/rook/issues/5022
 - says: 'failed to store backtrace on ino'
   lasts: true
-  means: 'the MDS could not write to a data pool of the filesystem, since the pool is full, has a full quota or was removed, and went read-only'
-  cure: 'Make room, or raise the quota of the pool that the line names. Then restart the MDS with "ceph mds fail NAME:RANK", since it does not leave this mode by itself.'
+  means: 'the MDS could not write to a data pool of the filesystem, and went read-only'
+  cure: 'Fix the error that the line names: check that the pool still exists, and that the key of the MDS has permission to write to it. Then restart the MDS with "ceph mds fail NAME:RANK", since it does not leave this mode by itself.'
   run: ['# when the pool takes writes again, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>']
   seen: 'log_channel(cluster) log [ERR] : failed to store backtrace on ino 0x10000000abc object, pool 7, errno -122'
   source: https://github.com/ceph/ceph/pull/14682
 - says: 'unhandled write error {...}force readonly'
   in: [rook-ceph-mds]
   lasts: true
-  means: 'the MDS could not write its metadata, mostly for a full pool or OSD, and went read-only to keep the files whole'
-  cure: 'Repair what the line names: make room if it says that no space or quota is left. Then restart the MDS with "ceph mds fail NAME:RANK", since it does not leave this mode by itself.'
+  means: 'a write of the MDS failed with the error in this line, and it went read-only to protect the files'
+  cure: 'Fix the error that the line names: check that the pool still exists, and that the key of the MDS has permission to write to it. Then restart the MDS with "ceph mds fail NAME:RANK", since it does not leave this mode by itself.'
   run: ['# when the pool takes writes again, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>']
   seen: 'mds.0.412 unhandled write error (28) No space left on device, force readonly...'
   source: https://github.com/ceph/ceph/blob/main/src/mds/MDSRank.cc
@@ -4578,28 +4568,6 @@ messages:
   cure: 'See with "ceph health detail" which pairs of OSDs have slow pings, and look for what their nodes share, such as a cable, a switch or a bond. Check that the MTU is the same all the way.'
   seen: 'log_channel(cluster) log [WRN] : Monitor daemon marked osd.3 down, but it is still running; map e512 wrongly marked me down at e511'
   source: 'https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst'
-- says: 'going readonly because internal IO'
-  in: [rook-ceph-mds]
-  if: ['Ceph health.checks.OSD_FULL']
-  lasts: true
-  means: 'an OSD is full, so the MDS could not write and keeps the filesystem read-only'
-  cure: 'Add OSDs first, since deleted files free no space while the filesystem is read-only. When OSD_FULL is gone, let a standby take over with "ceph mds fail".'
-  run:
-  - '# when new disks are in the nodes: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# when OSD_FULL is gone, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>'
-  seen: 'mds.0.purge_queue operator(): going readonly because internal IO failed: No space left on device'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/PurgeQueue.cc
-- says: 'unhandled write error {...}force'
-  in: [rook-ceph-mds]
-  if: ['Ceph health.checks.OSD_FULL']
-  lasts: true
-  means: 'an OSD is full, so the MDS could not write and keeps the filesystem read-only'
-  cure: 'Add OSDs first, since deleted files free no space while the filesystem is read-only. When OSD_FULL is gone, let a standby take over with "ceph mds fail".'
-  run:
-  - '# when new disks are in the nodes: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# when OSD_FULL is gone, with the affected rank: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>'
-  seen: 'mds.0.412 unhandled write error (28) No space left on device, force readonly...'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - says: 'pool size change is disabled; you must unset nosizechange'
   lasts: true
   means: 'somebody locked the number of copies of this pool with the flag nosizechange'
@@ -7167,10 +7135,10 @@ messages:
 - says: 'invalid schedule specified - '
   lasts: true
   means: 'the interval of a snapshot schedule of the CephFilesystem is not one that Ceph reads'
-  cure: 'Write one number and one letter under mirroring.snapshotSchedules: h for hours, d for days, w for weeks, M for months, Y for years, as in 24h.'
+  cure: 'Write one number and one letter under mirroring.snapshotSchedules, as in 24h. The error lists the letters that this Ceph version accepts, and their case matters: h for hours, d for days, w for weeks.'
   look: ['CephFilesystem/{filesystem} spec.mirroring.snapshotSchedules']
   run: ['kubectl -n {ns} edit cephfilesystem {filesystem}']
-  seen: 'failed to add snapshot schedule every "24hours" to ceph filesystem "myfs" on path "/". . Error ENOENT: invalid schedule specified - period should be non-zero positive value and multiplier should be one of h,d,w,M,Y e.g. 1h or 4d etc.'
+  seen: 'failed to add snapshot schedule every "24hours" to ceph filesystem "myfs" on path "/". . Error ENOENT: invalid schedule specified - period should be non-zero positive value and multiplier should be one of h,d,w,M,y e.g. 1h or 4d etc.'
   source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/snap_schedule/fs/schedule.py
 - says: 'Minute repeats disabled, skipping snapshot on path {path}'
   in: [rook-ceph-mgr]

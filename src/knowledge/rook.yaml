@@ -3158,22 +3158,11 @@ messages:
 - says: 'failed to list {kind}: Unauthorized'
   in: [rook-, csi-]
   means: 'the API server no longer accepts the token of this pod, because the keys or certificates of Kubernetes were renewed after it started'
-  cure: 'Restart the pods of Rook and of the CSI drivers, the operator first; they then get a new token. If old Secrets of the type service-account-token exist, delete those of the Rook accounts before, so that Kubernetes makes new ones. Storage that is mounted goes on.'
+  cure: 'Restart the pods of Rook and of the CSI drivers, the operator first; they then get a new token.'
   run:
-  - '# first, for each old token Secret of an account of Rook: kubectl -n {operator_ns} delete secret <token secret>'
   - 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
   - '# then, for the other pods that are refused, one after the other: kubectl -n {object_ns} rollout restart {workload}'
   seen: 'W0613 08:01:10.1 reflector.go:539] failed to list *v1.Node: Unauthorized'
-  source: https://github.com/rook/rook/issues/2775
-- says: 'failed to get pod. Unauthorized'
-  in: [rook-]
-  lasts: true
-  means: 'the API server no longer accepts the token of the ServiceAccount, because the keys or certificates of Kubernetes were renewed'
-  cure: 'Delete the Secrets of the type service-account-token that belong to the Rook accounts, then restart the operator: Kubernetes makes new ones with valid tokens.'
-  run:
-  - '# for each Secret of the type service-account-token of an account of Rook: kubectl -n {operator_ns} delete secret <token secret>'
-  - '# afterwards: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  seen: 'failed to run operator. failed to get pod. Unauthorized'
   source: https://github.com/rook/rook/issues/2775
 - says: 'RBAC: clusterrole.rbac.authorization.k8s.io "{role}" not found'
   lasts: true

@@ -189,3 +189,19 @@ fn commands_filled_from_their_own_example_are_well_formed() {
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
+
+#[test]
+fn wrong_causes_and_fixes_are_not_given() {
+    for (line, said_in, wrong) in [
+        // The writes of an MDS pass the full flag.
+        ("[WRN] MDS_READ_ONLY: 1 MDSs are read only", "", "full"),
+        ("mds.0.12 unhandled write error (22) Invalid argument, force readonly...", "rook-ceph-mds", "full"),
+        ("Error ENOENT: invalid schedule specified - period should be non-zero", "", "Y for years"),
+        // Kubernetes creates no token Secrets since 1.24.
+        ("failed to list *v1.Node: Unauthorized", "rook-ceph-operator", "Secrets"),
+    ] {
+        let advice = advice(line, said_in);
+        assert!(!advice.is_empty() && !advice.contains(wrong), "{line}: {advice}");
+    }
+    assert!(!advice("failed to get pod. Unauthorized", "rook-ceph-operator").contains("Secrets"));
+}
