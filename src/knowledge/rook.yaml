@@ -1318,6 +1318,7 @@ messages:
   seen: 'failed to create metadata pools: failed to set pg_num_min on pool ".rgw.root" to "8": failed to set pool property "pg_num_min" on pool ".rgw.root". . Error EINVAL: specified pg_num_min 8 > pg_num 1: exit status 22'
   source: https://github.com/rook/rook/issues/16162
 - says: '''pgp_num'' must be greater than 0 and lower or equal than ''pg_num'''
+  lasts: true
   means: 'the pool would be made with more pgp_num than pg_num, as osd_pool_default_pgp_num is set and osd_pool_default_pg_num is not'
   cure: 'Set osd_pool_default_pg_num and osd_pool_default_pgp_num to the same number, or remove both ("ceph config rm global osd_pool_default_pgp_num", and from ConfigMap rook-config-override). The operator then makes the pool by itself.'
   look: ['Setting osd_pool_default_pgp_num', 'Setting osd_pool_default_pg_num']
@@ -6335,6 +6336,7 @@ messages:
   seen: 'OSD 3 is not ok-to-stop. will try updating it again later'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
 - says: 'failed to create replicated pool {pool}. {...}exit status 34'
+  unless: 'must be greater than 0'
   lasts: true
   means: 'with the pool {pool} each OSD would hold more placement groups than mon_max_pg_per_osd allows'
   cure: 'Delete pools that nobody needs, or add OSDs. If the OSDs have memory to spare, raise mon_max_pg_per_osd in spec.cephConfig.global of the CephCluster, for example to "500". The operator then makes the pool by itself.'
@@ -6343,6 +6345,7 @@ messages:
   seen: 'failed to create pool "store.rgw.log": failed to create replicated pool store.rgw.log. : exit status 34'
   source: https://github.com/canonical/microceph/issues/393
 - says: 'failed to create EC pool {pool}. {...}exit status 34'
+  unless: 'must be greater than 0'
   lasts: true
   means: 'with the pool {pool} each OSD would hold more placement groups than mon_max_pg_per_osd allows'
   cure: 'Delete pools that nobody needs, or add OSDs. If the OSDs have memory to spare, raise mon_max_pg_per_osd in spec.cephConfig.global of the CephCluster, for example to "500". The operator then makes the pool by itself.'
@@ -6351,6 +6354,7 @@ messages:
   seen: 'failed to create pool "store.rgw.log": failed to create EC pool store.rgw.log. : exit status 34'
   source: https://github.com/canonical/microceph/issues/393
 - says: 'failed to create replicated pool {pool}. {...}exit status 34'
+  unless: 'must be greater than 0'
   if: ['Ceph osdmap.num_in_osds < 3']
   lasts: true
   means: 'only {value} OSDs are in the cluster, and with the pool {pool} each would hold more placement groups than mon_max_pg_per_osd allows'
@@ -9162,6 +9166,7 @@ messages:
   seen: 'failed to create/update object store user "app": failed to update ceph object user "app" capabilities: InvalidCapability tx00000a1b2 my-store'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user/controller.go
 - says: 'failed to create default NFS pool "{pool}"{...}exit status 34'
+  unless: 'must be greater than 0'
   lasts: true
   means: 'with the pool {pool} each OSD would hold more placement groups than mon_max_pg_per_osd allows'
   cure: 'Delete pools that nobody needs, or add OSDs. If the OSDs have memory to spare, raise mon_max_pg_per_osd in spec.cephConfig.global of the CephCluster, for example to "500". The operator then makes the pool by itself.'

@@ -205,3 +205,15 @@ fn wrong_causes_and_fixes_are_not_given() {
     }
     assert!(!advice("failed to get pod. Unauthorized", "rook-ceph-operator").contains("Secrets"));
 }
+
+#[test]
+fn an_invalid_pg_count_is_not_taken_for_the_limit_per_osd() {
+    for failed in ["replicated pool a", "EC pool a", "default NFS pool \".nfs\""] {
+        let advice = |error: &str| advice(&format!("failed to create {failed}. {error}: exit status 34"), "");
+        let pgp_num = "Error ERANGE: 'pgp_num' must be greater than 0 and lower or equal than 'pg_num'";
+        let pg_num = "Error ERANGE: 'pg_num' must be greater than 0 and less than or equal to 65536 (you may adjust)";
+        assert!(advice(pgp_num).contains("osd_pool_default_pgp_num"), "{failed}");
+        assert!(advice(pg_num).contains("Take pg_num out"), "{failed}");
+        assert!(advice("").contains("mon_max_pg_per_osd"), "{failed}");
+    }
+}

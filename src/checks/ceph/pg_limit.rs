@@ -8,9 +8,13 @@ use crate::checks::opr::{OPERATOR, operator_log};
 use crate::facts::{Cluster, Facts, Gap, Settled, both, optional};
 use crate::say;
 
-/// Whether a command ended because of that. Its exit status is an errno, and 34 is ERANGE.
+/// Whether a command ended because of that. Its exit status is an errno, and 34 is ERANGE. Ceph also returns that for an
+/// invalid `pg_num` or `pgp_num`, so where its message is quoted, it must name the limit.
 pub(super) fn is_refused(words: &str) -> bool {
-    words.contains("ERANGE") || (words.contains("pool") && words.trim_end().ends_with("exit status 34"))
+    if words.contains("ERANGE") {
+        return words.contains("mon_max_pg_per_osd");
+    }
+    words.contains("pool") && words.trim_end().ends_with("exit status 34")
 }
 
 /// Adds how many placement groups each OSD has with all copies, and how many it may have.
