@@ -2,6 +2,7 @@
 
 pub(crate) mod named;
 pub mod outcome;
+mod remedy;
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -9,9 +10,10 @@ use std::fmt;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
+pub use self::remedy::{FixKind, Remedy};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Kind, Log, LogLine, Row, Unknown, View, kinds};
-use crate::knowledge::Change;
+
 pub use crate::lang::Text;
 use crate::objects::kube::{Event, Meta, Pod};
 use crate::say;
@@ -372,69 +374,6 @@ impl Evidence {
 /// Quotes the last line of a log that holds one of these texts.
 pub fn quote(ns: &str, pod: &str, container: &str, log: &Log, texts: &[&str]) -> Option<Evidence> {
     Some(Evidence::log(ns, pod, container, log.last_of(texts)?))
-}
-
-/// What to do.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Remedy {
-    pub summary: Text,
-    /// Commands that can be pasted as they are, for the objects at hand.
-    pub commands: Vec<String>,
-    pub fix: FixKind,
-    /// The reason was found by holding objects against each other: no words read elsewhere know it better.
-    pub is_proved: bool,
-    /// It sends to a reason that the check does not know: whatever is said about the objects is worth more.
-    pub is_open: bool,
-    /// The fields that `fix` changes, where knowledge has the whole cure.
-    pub changes: Vec<Change>,
-}
-
-/// Who acts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, schemars::JsonSchema)]
-#[serde(rename_all = "lowercase")]
-pub enum FixKind {
-    /// The tool can, after confirmation.
-    Auto,
-    /// A person does, with these commands.
-    Guided,
-    /// An explanation.
-    Advice,
-}
-
-impl Remedy {
-    /// The tool can; the commands are for those who would rather do it by hand.
-    pub fn auto(self) -> Self {
-        Self { fix: FixKind::Auto, ..self }
-    }
-    pub fn guided(summary: Text) -> Self {
-        Self {
-            summary,
-            commands: Vec::new(),
-            fix: FixKind::Guided,
-            is_proved: false,
-            is_open: false,
-            changes: Vec::new(),
-        }
-    }
-    /// For a reason that is still to be found. Commands that act wait until it is repaired.
-    pub fn open(summary: Text) -> Self {
-        Self { is_open: true, ..Self::guided(summary) }
-    }
-    /// For a reason that was proved.
-    pub fn proved(summary: Text) -> Self {
-        Self { is_proved: true, ..Self::guided(summary) }
-    }
-    pub fn advice(summary: Text) -> Self {
-        Self { fix: FixKind::Advice, ..Self::guided(summary) }
-    }
-    pub fn command(mut self, command: impl Into<String>) -> Self {
-        self.commands.push(command.into());
-        self
-    }
-    /// A command that has to wait for something, as a remark: all commands may be pasted together.
-    pub fn later(self, when: &str, command: &str) -> Self {
-        self.command(format!("# {when}: {command}"))
-    }
 }
 
 /// One fault as one check sees it.

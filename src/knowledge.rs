@@ -11,6 +11,7 @@ mod options;
 mod pattern;
 mod refusals;
 mod releases;
+mod run;
 mod written;
 
 use std::cmp::Reverse;
@@ -26,9 +27,10 @@ pub use failures::{Failure, Step};
 pub use health::{health_code, health_message};
 pub use look::Look;
 pub use options::{Choice, Mclock, choices};
-pub use pattern::{Pattern, Sentence, Words, commands};
+pub use pattern::{Pattern, Sentence, Words};
 pub use refusals::first_complaints;
 pub use releases::{Product, Releases, Versions, version};
+pub use run::{commands, steps};
 use written::Written;
 
 const FILES: &[(&str, &str)] = &[
@@ -80,7 +82,7 @@ pub struct Message {
     pub restart_cures: bool,
     pub means: Sentence,
     pub cure: Sentence,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "run::deserialize")]
     pub run: Vec<Sentence>,
     /// What is read and quoted beside it.
     #[serde(default)]
@@ -102,7 +104,7 @@ pub struct Origin {
     pub made_by: String,
     pub needed_by: String,
     pub cure: Sentence,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "run::deserialize")]
     pub run: Vec<Sentence>,
     #[serde(default)]
     pub releases: Releases,
@@ -117,7 +119,7 @@ pub struct Setting {
     /// Kind and name, in which `*` stands for anything.
     pub of: String,
     pub value: Sentence,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "run::deserialize")]
     pub run: Vec<Sentence>,
     #[serde(default)]
     pub releases: Releases,
@@ -144,7 +146,7 @@ pub struct Fault {
     pub explains: Vec<String>,
     pub means: Sentence,
     pub cure: Sentence,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "run::deserialize")]
     pub run: Vec<Sentence>,
     pub source: String,
 }
@@ -393,7 +395,8 @@ mod tests {
     fn every_sentence_can_be_filled() {
         let mut wrong = Vec::new();
         for message in messages() {
-            let sentences = message.run.iter().chain([&message.means, &message.cure]);
+            let declarations = message.run.iter().flat_map(|item| &item.declaration).flat_map(|it| it.sentences());
+            let sentences = message.run.iter().chain(declarations).chain([&message.means, &message.cure]);
             for name in sentences.flat_map(|sentence| &sentence.names) {
                 if name == "value" && !message.conditions.is_empty() {
                     continue;

@@ -28,6 +28,7 @@ pub mod upgrade;
 use crate::check::{Check, Finding, ObjectRef, Severity, Text};
 use crate::exit::Exit;
 use crate::report::FailOn;
+use crate::shell::{Command, lines};
 
 pub use files::Spot;
 pub use formats::{Document, junit, sarif};
@@ -62,12 +63,16 @@ pub enum About {
 #[derive(Debug)]
 pub struct Step {
     pub text: Text,
+    /// Lines that can be pasted together.
     pub commands: Vec<String>,
+    /// The same commands with their declarations.
+    pub declared: Vec<Command>,
 }
 
 impl Step {
-    fn new(text: Text, commands: impl IntoIterator<Item = String>) -> Self {
-        Self { text, commands: commands.into_iter().collect() }
+    fn new(text: Text, commands: impl IntoIterator<Item = Command>) -> Self {
+        let declared: Vec<Command> = commands.into_iter().collect();
+        Self { text, commands: lines(&declared), declared }
     }
 }
 

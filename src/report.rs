@@ -16,6 +16,7 @@ mod need;
 pub mod prometheus;
 pub mod sarif;
 mod seen;
+mod step;
 mod suppressed;
 pub mod timeline;
 pub(crate) mod words;
@@ -25,6 +26,8 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
+
+pub use self::step::{Declaration, Location, Step};
 
 use crate::check::{FixKind, ObjectRef, Severity};
 use crate::clean::{known, sentence};
@@ -338,7 +341,10 @@ pub struct Cause {
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct Remedy {
     pub summary: String,
+    /// Lines that can be pasted together. A step that must not run unchecked is a comment.
     pub commands: Vec<String>,
+    /// The same commands in the same order, each with its effect, its host and its precondition.
+    pub steps: Vec<Step>,
     pub fix: FixKind,
 }
 

@@ -1,6 +1,11 @@
-//! Printed commands as a shell takes them: words that are quoted, and `kubectl` told which cluster is meant.
+//! Printed commands as a shell takes them: what each declares, words that are quoted, and `kubectl` told which cluster is meant.
+
+mod command;
 
 use std::fmt;
+
+pub(crate) use command::AFTER_THAT;
+pub use command::{Command, Effect, RunsOn, lines};
 
 /// A word as a shell takes it.
 pub fn quoted(word: &str) -> String {

@@ -52,6 +52,7 @@ use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why
 use crate::objects::ceph::{Health, HealthCheck, Pool, Status};
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 
 /// The check that reports this health code; none if it is CEPH001's. Only checks that exist may own a code, or
 /// it would be lost.
@@ -194,8 +195,8 @@ pub(crate) fn patch_cluster(cluster: &Cluster, spec: &str) -> String {
 }
 
 /// For a change of the CephCluster that only a person can write.
-pub(crate) fn edit_cluster(cluster: &Cluster) -> String {
-    format!("kubectl -n {} edit cephcluster {}", cluster.ns, cluster.name)
+pub(crate) fn edit_cluster(cluster: &Cluster) -> Command {
+    Command::changes(format!("kubectl -n {} edit cephcluster {}", cluster.ns, cluster.name))
 }
 
 /// A cluster this young is still being made.

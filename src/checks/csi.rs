@@ -70,7 +70,7 @@ use crate::lang::{Listed, listed};
 use crate::objects::kube::{Container, ContainerStatus, DaemonSet, Meta, Pod, StorageClass, Template, condition};
 use crate::products::ceph_csi::{MANAGER, family};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// A Deployment or DaemonSet that serves a Ceph CSI driver: the controller, or the node plugin.
 #[derive(Clone, Copy)]
@@ -251,11 +251,12 @@ fn maker(facts: &Facts<'_>) -> Result<Remedy, Gap> {
         let remedy = Remedy::open(say!(
             "repair what keeps the ceph-csi-operator from deploying the driver; if it names nothing, restart it"
         ));
-        return Ok(
-            remedy.later("if it names no error", &format!("kubectl -n {ns} rollout restart deployment {MANAGER}"))
-        );
+        return Ok(remedy.step(
+            Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {MANAGER}"))
+                .when("if it names no error"),
+        ));
     }
-    Ok(Remedy::open(say!("restart the Rook operator: it then deploys the drivers again")).command(restart(ns)))
+    Ok(Remedy::open(say!("restart the Rook operator: it then deploys the drivers again")).step(restart(ns)))
 }
 
 /// Rook's version as (major, minor, patch).
@@ -278,13 +279,15 @@ fn version(image: &str) -> Option<Version> {
 }
 
 /// The command that sets keys of the operator's ConfigMap: `"CSI_ENABLE_CSIADDONS":"false"`.
-pub(crate) fn configure(ns: &str, data: &str) -> String {
-    format!("kubectl -n {ns} patch configmap rook-ceph-operator-config --type merge -p '{{\"data\":{{{data}}}}}'")
+pub(crate) fn configure(ns: &str, data: &str) -> Command {
+    Command::disrupts(format!(
+        "kubectl -n {ns} patch configmap rook-ceph-operator-config --type merge -p '{{\"data\":{{{data}}}}}'"
+    ))
 }
 
 /// The command that recreates a StorageClass with this change, as none of its fields can be changed. Its volumes stay.
-pub(crate) fn class_anew(class: &str, change: &serde_json::Value) -> String {
-    format!("{} | kubectl replace --force -f -", class_with(class, change))
+pub(crate) fn class_anew(class: &str, change: &serde_json::Value) -> Command {
+    Command::changes(format!("{} | kubectl replace --force -f -", class_with(class, change)))
 }
 
 /// The command that prints a StorageClass with this change.
@@ -294,13 +297,17 @@ fn class_with(class: &str, change: &serde_json::Value) -> String {
 }
 
 /// The command that merges these fields into the specification of a Driver of the ceph-csi-operator.
-fn patch_driver(ns: &str, driver: &str, spec: &str) -> String {
-    format!(r#"kubectl -n {ns} patch drivers.csi.ceph.io {driver} --type merge -p '{{"spec":{{{spec}}}}}'"#)
+fn patch_driver(ns: &str, driver: &str, spec: &str) -> Command {
+    Command::disrupts(format!(
+        r#"kubectl -n {ns} patch drivers.csi.ceph.io {driver} --type merge -p '{{"spec":{{{spec}}}}}'"#
+    ))
 }
 
 /// The command that keeps the data of a volume whatever happens to its objects.
-fn retain(volume: &str) -> String {
-    format!(r#"kubectl patch persistentvolume {volume} -p '{{"spec":{{"persistentVolumeReclaimPolicy":"Retain"}}}}'"#)
+fn retain(volume: &str) -> Command {
+    Command::changes(format!(
+        r#"kubectl patch persistentvolume {volume} -p '{{"spec":{{"persistentVolumeReclaimPolicy":"Retain"}}}}'"#
+    ))
 }
 
 /// One finding about all of these objects, if there are any.

@@ -10,7 +10,7 @@ use crate::check::Remedy;
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::StorageClass;
 use crate::objects::rook::CephCluster;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// Adds the two steps of an import: what the provider prints, and the script that makes Secrets of it.
 pub(crate) fn import_again(remedy: Remedy, ns: &str, class: Option<&StorageClass>) -> Remedy {
@@ -18,8 +18,8 @@ pub(crate) fn import_again(remedy: Remedy, ns: &str, class: Option<&StorageClass
     let pool = pool.map_or("<pool>".to_owned(), |pool| quoted(pool));
     let export = format!("{EXPORT} --rbd-data-pool-name {pool} --namespace {ns} --format bash");
     remedy
-        .later("on the provider, with the flags of the first import", &export)
-        .later("here, after pasting what that prints", ". import-external-cluster.sh")
+        .step(Command::changes(export).on_external_ceph().when("with the flags of the first import"))
+        .step(Command::changes(". import-external-cluster.sh").when("here, after pasting what that prints"))
 }
 
 /// The CephCluster, if its Ceph runs elsewhere: to any other the checks of this area do not apply.

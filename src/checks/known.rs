@@ -9,7 +9,7 @@ use super::opr::operator;
 use crate::check::{Evidence, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Settled, kinds};
 use crate::knowledge::{
-    self, Condition, Failure, Fault, Product, Sentence, Subject, Versions, Words, commands, filled, version,
+    self, Condition, Failure, Fault, Product, Sentence, Subject, Versions, Words, filled, steps, version,
 };
 use crate::lang::Text;
 use crate::objects::kube::Pod;
@@ -122,12 +122,12 @@ fn named<'s>(facts: &Facts<'s>, kind: &str, name: &str) -> Result<Option<&'s Val
 
 /// A remedy in the words of what is known.
 pub(crate) fn cure_by(cure: &'static Sentence, run: &[Sentence], words: &Words) -> Remedy {
-    Remedy { commands: commands(run, words), ..Remedy::guided(cure.text(words)) }
+    Remedy::guided(cure.text(words)).steps(steps(run, words))
 }
 
 /// The remedy for a step that fails.
 pub(crate) fn cure_of(failure: &'static Failure, words: &Words) -> Remedy {
-    Remedy { commands: commands(&failure.run, words), ..Remedy::guided(failure.cure()) }
+    Remedy::guided(failure.cure()).steps(steps(&failure.run, words))
 }
 
 /// Where a field of a pod is set, so that its operator does not take it back.

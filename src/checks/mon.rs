@@ -30,7 +30,7 @@ use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, MonPod, Settled, Unkn
 use crate::objects::ceph::{Mon as MapMon, MonStatus};
 use crate::objects::kube::{ConfigMap, ContainerStatus, Deployment, Pod, PodSpec};
 use crate::objects::rook::CephCluster;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// What the names of all monitors' Deployments begin with.
 pub(crate) const PREFIX: &str = "rook-ceph-mon-";
@@ -150,15 +150,15 @@ fn wanted_count(cluster: &CephCluster) -> usize {
 }
 
 /// The commands that change the ConfigMap of the monitors while the operator, which would write it back, is stopped.
-fn rewrite(cluster: &Cluster, key: &str, value: &str) -> [String; 4] {
+fn rewrite(cluster: &Cluster, key: &str, value: &str) -> [Command; 4] {
     let Cluster { ns, operator_ns, .. } = cluster;
     let data = quoted(&serde_json::json!({"data": {key: value}}).to_string());
     let scale = |replicas: u8| format!("kubectl -n {operator_ns} scale deployment {OPERATOR} --replicas={replicas}");
     [
-        format!("kubectl -n {ns} get configmap {ENDPOINTS} -o yaml > {ENDPOINTS}.backup.yaml"),
-        scale(0),
-        format!("kubectl -n {ns} patch configmap {ENDPOINTS} --type merge -p {data}"),
-        scale(1),
+        Command::reads(format!("kubectl -n {ns} get configmap {ENDPOINTS} -o yaml > {ENDPOINTS}.backup.yaml")),
+        Command::disrupts(scale(0)),
+        Command::changes(format!("kubectl -n {ns} patch configmap {ENDPOINTS} --type merge -p {data}")),
+        Command::changes(scale(1)),
     ]
 }
 

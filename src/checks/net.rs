@@ -52,7 +52,7 @@ use crate::lang::Words;
 use crate::objects::kube::{ContainerStatus, DaemonSet, Pod, Terminated};
 use crate::objects::multus::{Interface, Ipam, NetworkAttachment, Plugin, Selection, interfaces, selections};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// A network that the CephCluster puts its daemons on.
 pub(crate) struct StorageNetwork<'s> {
@@ -128,12 +128,12 @@ fn change_nad(remedy: Remedy, ns: &str, name: &str, config: Option<&str>) -> Rem
     // What is too long to be shown is of no use to who reads it.
     let patch = patch.filter(|patch| patch.len() <= crate::clean::COMMAND);
     remedy
-        .command(format!("kubectl -n {ns} get net-attach-def {name} -o yaml > {name}.backup.yaml"))
-        .command(patch.unwrap_or_else(|| edit_nad(ns, name)))
+        .step(Command::reads(format!("kubectl -n {ns} get net-attach-def {name} -o yaml > {name}.backup.yaml")))
+        .step(patch.map_or_else(|| edit_nad(ns, name), Command::changes))
 }
 
-fn edit_nad(ns: &str, name: &str) -> String {
-    format!("kubectl -n {ns} edit net-attach-def {name}")
+fn edit_nad(ns: &str, name: &str) -> Command {
+    Command::changes(format!("kubectl -n {ns} edit net-attach-def {name}"))
 }
 
 pub(crate) fn overlap(one: &IpNet, other: &IpNet) -> bool {
@@ -243,13 +243,13 @@ pub(crate) fn crashing(pod: &Pod) -> Option<&ContainerStatus> {
 
 /// A remedy that changes a DaemonSet, so that its pods are replaced one after the other. The controller goes on to
 /// the next node only when the new pod of the last one is Ready.
-pub(crate) fn node_by_node(remedy: Remedy, ns: &str, daemon_set: &str, change: String) -> Remedy {
+pub(crate) fn node_by_node(remedy: Remedy, ns: &str, daemon_set: &str, change: Command) -> Remedy {
     let strategy =
         r#"{"spec":{"updateStrategy":{"type":"RollingUpdate","rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}"#;
     remedy
-        .command(format!("kubectl -n {ns} patch daemonset {daemon_set} --type merge -p '{strategy}'"))
-        .command(change)
-        .command(format!("kubectl -n {ns} rollout status daemonset {daemon_set} --timeout=10m"))
+        .step(Command::changes(format!("kubectl -n {ns} patch daemonset {daemon_set} --type merge -p '{strategy}'")))
+        .step(change)
+        .step(Command::reads(format!("kubectl -n {ns} rollout status daemonset {daemon_set} --timeout=10m")))
 }
 
 /// What to say of a change of a DaemonSet that is made with [`node_by_node`].
@@ -298,8 +298,8 @@ pub(crate) fn daemon_rows<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap>
     Ok([mons, mgrs, mds, rgw, osds].into_iter().flatten().filter(|row| !row.is_done()).collect())
 }
 
-pub(crate) fn delete(pod: &Pod) -> String {
-    format!("kubectl -n {} delete pod {}", pod.metadata.namespace, pod.metadata.name)
+pub(crate) fn delete(pod: &Pod) -> Command {
+    Command::disrupts(format!("kubectl -n {} delete pod {}", pod.metadata.namespace, pod.metadata.name))
 }
 
 /// `osd.3`, by the labels that Rook gives the pod of a daemon.

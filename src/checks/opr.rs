@@ -28,6 +28,7 @@ use crate::check::ObjectRef;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, kinds};
 use crate::objects::kube::{ConfigMap, Deployment};
+use crate::shell::Command;
 
 /// The name of the operator's Deployment and of its container.
 pub(crate) const OPERATOR: &str = "rook-ceph-operator";
@@ -46,13 +47,15 @@ pub(crate) fn operator_object(facts: &Facts<'_>) -> Result<ObjectRef, Gap> {
 }
 
 /// The command that restarts the operator, which then reconciles everything anew.
-pub(crate) fn restart(ns: &str) -> String {
-    format!("kubectl -n {ns} rollout restart deployment {OPERATOR}")
+pub(crate) fn restart(ns: &str) -> Command {
+    Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {OPERATOR}"))
 }
 
 /// The command that gives the operator another release of Rook.
-pub(crate) fn upgrade(ns: &str, release: &str) -> String {
-    format!("kubectl -n {ns} set image deployment/{OPERATOR} {OPERATOR}=docker.io/rook/ceph:{release}")
+pub(crate) fn upgrade(ns: &str, release: &str) -> Command {
+    Command::disrupts(format!(
+        "kubectl -n {ns} set image deployment/{OPERATOR} {OPERATOR}=docker.io/rook/ceph:{release}"
+    ))
 }
 
 /// The ConfigMap of the operator's settings; what it holds goes before the environment.

@@ -52,6 +52,7 @@ use crate::facts::tables::{DeploymentRow, PodRow};
 use crate::facts::{Cluster, Facts, Gap, Settled, kinds};
 use crate::objects::kube::Pod;
 use crate::objects::multus::selections;
+use crate::shell::Command;
 
 /// The pods of one OSD: usually one; while a node is lost, the old one and its replacement.
 #[derive(Clone)]
@@ -133,15 +134,14 @@ fn of_osds(
 }
 
 /// The command that restarts these OSDs at once.
-fn restart_osds(cluster: &Cluster, osds: impl IntoIterator<Item = i64>) -> String {
+fn restart_osds(cluster: &Cluster, osds: impl IntoIterator<Item = i64>) -> Command {
     let names: Vec<String> = osds.into_iter().map(|osd| deployment(&cluster.ns, osd).name).collect();
-    format!("kubectl -n {} rollout restart deployment {}", cluster.ns, names.join(" "))
+    Command::disrupts(format!("kubectl -n {} rollout restart deployment {}", cluster.ns, names.join(" ")))
 }
 
 /// Adds commands of which each takes an OSD away or moves data: only the first may run now.
-fn one_by_one(remedy: Remedy, mut commands: impl Iterator<Item = String>) -> Remedy {
-    let remedy = commands.next().into_iter().fold(remedy, Remedy::command);
-    commands.fold(remedy, |remedy, command| remedy.later("when all PGs are active+clean again", &command))
+fn one_by_one(remedy: Remedy, mut commands: impl Iterator<Item = Command>) -> Remedy {
+    remedy.steps(commands.next()).steps(commands.map(|command| command.when("when all PGs are active+clean again")))
 }
 
 /// The storage networks of these roles (`public`, `cluster`), where the provider is Multus.
@@ -165,6 +165,9 @@ pub(crate) fn names(osds: impl IntoIterator<Item = i64>) -> String {
 fn meanwhile(remedy: Remedy, cluster: &Cluster, id: i64) -> Remedy {
     let ceph = |words: &str| ceph_command(cluster, &format!("osd {words} osd.{id}"));
     remedy
-        .later("if it is back within the hour, so that no data moves (rm-noout ends that)", &ceph("add-noout"))
-        .later("if it takes longer, and the other OSDs have room for its data", &ceph("out"))
+        .step(
+            Command::changes(ceph("add-noout"))
+                .when("if it is back within the hour, so that no data moves (rm-noout ends that)"),
+        )
+        .step(Command::disrupts(ceph("out")).when("if it takes longer, and the other OSDs have room for its data"))
 }

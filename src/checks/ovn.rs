@@ -23,6 +23,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both, kinds};
 use crate::objects::kube::{DaemonSet, Lease, Pod};
 use crate::products::kube_ovn::{AGENTS, APP, CENTRAL, CNI, OVS, OVS_DPDK};
+use crate::shell::Command;
 
 /// The namespace that Kube-OVN runs in: its manifest says `kube-system`, other packages differ.
 pub(crate) fn namespace<'s>(facts: &Facts<'s>) -> Result<&'s str, Gap> {
@@ -49,16 +50,16 @@ fn pods<'s>(facts: &Facts<'s>, ns: &str, prefix: &str) -> Result<&'s [PodRow], G
 }
 
 /// The command that waits until the pod of an agent on a node is Ready.
-fn wait(ns: &str, app: &str, node: &str) -> String {
-    format!(
+fn wait(ns: &str, app: &str, node: &str) -> Command {
+    Command::reads(format!(
         "kubectl -n {ns} wait pod -l app={app} --field-selector spec.nodeName={node} --for=condition=Ready --timeout=10m"
-    )
+    ))
 }
 
 /// The command that gives a Deployment a pod for each node that the installer has chosen for them.
-fn scale_up(ns: &str, name: &str) -> String {
+fn scale_up(ns: &str, name: &str) -> Command {
     let masters = "$(kubectl get nodes -l kube-ovn/role=master -o name | grep -c .)";
-    format!("kubectl -n {ns} scale deployment {name} --replicas={masters}")
+    Command::changes(format!("kubectl -n {ns} scale deployment {name} --replicas={masters}"))
 }
 
 /// Errors in the log of a Kube-OVN component: klog writes the letter, then month and day.
@@ -130,16 +131,16 @@ pub(crate) fn network(provider: &str) -> Place {
 }
 
 /// The command that lists who has an address of a Subnet: these objects are as many as pods, and are not read.
-fn addresses_of(subnet: &str) -> String {
-    format!("kubectl get ips.kubeovn.io -l ovn.kubernetes.io/subnet={subnet}")
+fn addresses_of(subnet: &str) -> Command {
+    Command::reads(format!("kubectl get ips.kubeovn.io -l ovn.kubernetes.io/subnet={subnet}"))
 }
 
 /// The command that makes a Subnet. Which range is free in the networks around the cluster no API shows.
-fn new_subnet(name: &str, mut spec: serde_json::Value) -> String {
+fn new_subnet(name: &str, mut spec: serde_json::Value) -> Command {
     spec["cidrBlock"] = "<range>".into();
     let subnet =
         serde_json::json!({"apiVersion": "kubeovn.io/v1", "kind": "Subnet", "metadata": {"name": name}, "spec": spec});
-    format!("echo {} | kubectl create -f -", crate::shell::quoted(&subnet.to_string()))
+    Command::changes(format!("echo {} | kubectl create -f -", crate::shell::quoted(&subnet.to_string())))
 }
 
 #[cfg(test)]

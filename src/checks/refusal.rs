@@ -8,6 +8,7 @@ use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled};
 use crate::objects::kube::Deployment;
 use crate::products::rook;
 use crate::say;
+use crate::shell::Command;
 use roles::Role;
 
 /// `User "system:serviceaccount:<ns>:<account>" cannot <verb> resource "<resource>" in API group "<group>" in the
@@ -106,9 +107,9 @@ impl<'t> Refusal<'t> {
         };
         let last = match role.filter(|role| role.is_bound) {
             Some(role) => vec![self.rule_for(&role)],
-            None => self.grants().to_vec(),
+            None => self.grants().map(Command::changes).to_vec(),
         };
-        Ok(last.into_iter().fold(remedy, Remedy::command))
+        Ok(remedy.steps(last))
     }
 
     /// The manifest of a Rook release that holds the roles of this account, if it is one of Rook's.
@@ -122,7 +123,7 @@ impl<'t> Refusal<'t> {
     }
 
     /// Adds the rule to a role that is there.
-    fn rule_for(&self, role: &Role) -> String {
+    fn rule_for(&self, role: &Role) -> Command {
         let verbs = self.verbs().split(',').map(|verb| format!("\"{verb}\"")).collect::<Vec<_>>().join(",");
         let within = match self.place {
             Some(place) if role.kind == "Role" => format!("-n {place} "),
@@ -130,7 +131,11 @@ impl<'t> Refusal<'t> {
         };
         let rule = format!(r#"{{"apiGroups":["{}"],"resources":["{}"],"verbs":[{verbs}]}}"#, self.group, self.resource);
         let patch = format!(r#"[{{"op":"add","path":"/rules/-","value":{rule}}}]"#);
-        format!("kubectl {within}patch {} {} --type=json -p '{patch}'", role.kind.to_lowercase(), role.name)
+        Command::changes(format!(
+            "kubectl {within}patch {} {} --type=json -p '{patch}'",
+            role.kind.to_lowercase(),
+            role.name
+        ))
     }
 
     /// Who gets a thing mostly lists and watches it as well; a lease is also made and kept.
@@ -180,8 +185,12 @@ fn of_rook(facts: &Facts<'_>, cluster: &Cluster, manifest: &str, role: Option<St
     });
     let chart = operator.and_then(|it| it.metadata.annotations.get("meta.helm.sh/release-name"));
     Ok(match (chart, version) {
-        (Some(chart), Some(version)) => remedy.command(rook::upgrade_chart(chart, &cluster.operator_ns, version)),
-        (None, Some(version)) => remedy.command(rook::apply_file(manifest, version, &cluster.ns, &cluster.operator_ns)),
+        (Some(chart), Some(version)) => {
+            remedy.step(Command::disrupts(rook::upgrade_chart(chart, &cluster.operator_ns, version)))
+        }
+        (None, Some(version)) => {
+            remedy.step(Command::changes(rook::apply_file(manifest, version, &cluster.ns, &cluster.operator_ns)))
+        }
         (_, None) => remedy,
     })
 }

@@ -10,6 +10,7 @@ use crate::facts::{Facts, Gap, Log, Settled, both};
 use crate::lang::listed;
 use crate::objects::kube::{DaemonSet, Pod};
 use crate::say;
+use crate::shell::Command;
 
 /// Pods of one roll-out are made within this time; a set that is younger has worked nowhere yet.
 const TOGETHER: SignedDuration = SignedDuration::from_hours(1);
@@ -93,11 +94,11 @@ impl Rollout {
         ));
         if self.images.is_empty() {
             return remedy
-                .command(format!("kubectl -n {ns} rollout history daemonset {name}"))
-                .command(format!("kubectl -n {ns} rollout undo daemonset {name}"));
+                .step(Command::reads(format!("kubectl -n {ns} rollout history daemonset {name}")))
+                .step(Command::disrupts(format!("kubectl -n {ns} rollout undo daemonset {name}")));
         }
         let images: Vec<String> = self.images.iter().map(|(name, image)| format!("{name}={image}")).collect();
-        remedy.command(format!("kubectl -n {ns} set image daemonset {name} {}", images.join(" ")))
+        remedy.step(Command::disrupts(format!("kubectl -n {ns} set image daemonset {name} {}", images.join(" "))))
     }
 }
 

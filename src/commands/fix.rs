@@ -305,9 +305,7 @@ async fn one(session: &Session<'_>, flags: &Fix, diagnosis: &Diagnosis, placed: 
         let first = roots(diagnosis, placed).into_iter().filter(|root| !said.contains(root));
         let mut runbook = runbook(&placed.id, &placed.finding, diagnosis.cluster.as_ref(), why);
         runbook.before.splice(..0, first.map(comes_first));
-        for step in &mut runbook.steps {
-            step.command = session.aim.aimed(&step.command);
-        }
+        runbook.steps.iter_mut().for_each(|step| step.aim(&session.aim));
         session.print(&runbook, |it| runbook::human(it, session.screen.width, session.lang))?;
         return Ok(Went::ByHand);
     };

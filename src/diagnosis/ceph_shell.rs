@@ -6,10 +6,11 @@ use crate::checks::img::toolbox_stale::{TOOLBOX, toolbox};
 use crate::checks::opr::{OPERATOR, operator};
 use crate::facts::{Cluster, Facts, Gap};
 use crate::objects::kube::Deployment;
+use crate::shell::RunsOn;
 
 const PROGRAMS: &[&str] = &["ceph", "rados", "rbd", "radosgw-admin"];
-/// What ends a command within a line: a pipe, a file, the next command, a remark.
-const ENDS: &[&str] = &[" | ", " > ", " && ", "; ", "  # "];
+/// What ends a command within a line: a pipe, a file, the next command.
+const ENDS: &[&str] = &[" | ", " > ", " && ", "; "];
 
 /// Knowledge names the toolbox, and checks the operator. Where it is not known which of them runs, it stays so.
 pub(super) fn adapt(facts: &Facts<'_>, remedy: &mut Remedy) {
@@ -21,20 +22,21 @@ pub(super) fn adapt(facts: &Facts<'_>, remedy: &mut Remedy) {
         (Some(true), Some(false)) => into_toolbox,
         _ => return,
     };
-    for command in &mut remedy.commands {
-        if let Some(adapted) = adapted(facts, cluster, command) {
-            *command = adapted;
+    remedy.edit_steps(|steps| {
+        for step in steps.iter_mut().filter(|step| step.runs_on == RunsOn::Workstation) {
+            if let Some(adapted) = adapted(facts, cluster, &step.text) {
+                step.text = adapted;
+            }
+            if cluster.external && is_bare(&step.text) {
+                step.runs_on = RunsOn::ExternalCeph;
+            }
         }
-        if cluster.external && is_bare(command) {
-            command.push_str("  # on the external Ceph cluster");
-        }
-    }
+    });
 }
 
-/// Whether a line is a command of Ceph that does not say where it is run.
-fn is_bare(line: &str) -> bool {
-    let command = line.strip_prefix("# ").and_then(|remark| remark.split_once(": ")).map_or(line, |(_, it)| it);
-    !line.contains("  # ") && command.split_once(' ').is_some_and(|(program, _)| PROGRAMS.contains(&program))
+/// Whether a command calls a program of Ceph directly, and not in a pod.
+fn is_bare(command: &str) -> bool {
+    command.split_once(' ').is_some_and(|(program, _)| PROGRAMS.contains(&program))
 }
 
 fn runs(deployment: Result<Option<&Deployment>, Gap>) -> Option<bool> {
@@ -81,9 +83,9 @@ fn end(line: &str) -> usize {
 mod tests {
     use super::*;
     use crate::facts::Store;
+    use crate::shell::Command;
 
-    const IN_TOOLBOX: &str =
-        "# if so: kubectl -n a exec deploy/rook-ceph-tools -- ceph auth caps x mon 'r; w' | grep x";
+    const IN_TOOLBOX: &str = "kubectl -n a exec deploy/rook-ceph-tools -- ceph auth caps x mon 'r; w' | grep x";
 
     fn cluster(external: bool) -> Cluster {
         Cluster { ns: "a".into(), name: "a".into(), operator_ns: "b".into(), external, without_rook: false }
@@ -96,7 +98,7 @@ mod tests {
         let moved = out_of_toolbox(&facts, &cluster, IN_TOOLBOX).unwrap();
         assert_eq!(
             moved,
-            "# if so: kubectl -n b exec deploy/rook-ceph-operator -- ceph auth caps x mon 'r; w' --conf=/var/lib/rook/a/a.config | grep x"
+            "kubectl -n b exec deploy/rook-ceph-operator -- ceph auth caps x mon 'r; w' --conf=/var/lib/rook/a/a.config | grep x"
         );
         assert_eq!(into_toolbox(&facts, &cluster, &moved).unwrap(), IN_TOOLBOX);
         assert_eq!(out_of_toolbox(&facts, &cluster, "kubectl -n a exec deploy/rook-ceph-tools -- cat /x"), None);
@@ -106,8 +108,8 @@ mod tests {
     fn an_external_ceph_is_asked_where_it_runs() {
         let (store, cluster) = (Store::default(), cluster(true));
         let facts = Facts::new(&store, Some(&cluster), jiff::Timestamp::UNIX_EPOCH, None);
-        let mut remedy = Remedy::guided(crate::say!("x")).command(IN_TOOLBOX);
+        let mut remedy = Remedy::guided(crate::say!("x")).step(Command::changes(IN_TOOLBOX));
         adapt(&facts, &mut remedy);
-        assert_eq!(remedy.commands, ["# if so: ceph auth caps x mon 'r; w' | grep x  # on the external Ceph cluster"]);
+        assert_eq!(remedy.commands, ["# on the external Ceph cluster: ceph auth caps x mon 'r; w' | grep x"]);
     }
 }

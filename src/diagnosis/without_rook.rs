@@ -5,10 +5,11 @@ use crate::facts::Cluster;
 use crate::say;
 
 /// The remedy with only what holds there.
-pub(super) fn adapted(remedy: Remedy, cluster: &Cluster) -> Remedy {
-    let commands: Vec<String> = remedy.commands.iter().filter(|command| !is_of_rook(command)).cloned().collect();
+pub(super) fn adapted(mut remedy: Remedy, cluster: &Cluster) -> Remedy {
+    let before = remedy.commands.len();
+    remedy.edit_steps(|steps| steps.retain(|step| !is_of_rook(&step.line())));
     let is_for_rook = is_of_rook(&remedy.summary.english());
-    if !is_for_rook && commands == remedy.commands {
+    if !is_for_rook && remedy.commands.len() == before {
         return remedy;
     }
     let summary = if is_for_rook {
@@ -19,8 +20,8 @@ pub(super) fn adapted(remedy: Remedy, cluster: &Cluster) -> Remedy {
     } else {
         remedy.summary
     };
-    let fix = if commands.is_empty() { FixKind::Advice } else { FixKind::Guided };
-    Remedy { summary, commands, fix, changes: Vec::new(), ..remedy }
+    let fix = if remedy.commands.is_empty() { FixKind::Advice } else { FixKind::Guided };
+    Remedy { summary, fix, changes: Vec::new(), ..remedy }
 }
 
 /// Whether words name Rook, its resources, or the settings of its operator.
@@ -43,6 +44,7 @@ fn is_of_rook(words: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::shell::Command;
 
     #[test]
     fn what_speaks_of_rook_is_left_out() {
@@ -54,15 +56,15 @@ mod tests {
             without_rook: true,
         };
         let of_rook = Remedy::guided(say!("let the operator write it again"))
-            .command("kubectl -n csi rollout restart deployment rook-ceph-operator")
-            .command("ceph auth ls")
-            .command("kubectl -n csi get pods")
+            .step(Command::disrupts("kubectl -n csi rollout restart deployment rook-ceph-operator"))
+            .step(Command::reads("ceph auth ls"))
+            .step(Command::reads("kubectl -n csi get pods"))
             .auto();
         let adapted_remedy = adapted(of_rook, &cluster);
         assert!(adapted_remedy.summary.english().contains("the pods of the driver in csi"));
         assert_eq!(adapted_remedy.commands, ["ceph auth ls", "kubectl -n csi get pods"]);
         assert_eq!(adapted_remedy.fix, FixKind::Guided);
-        let plain = Remedy::guided(say!("look at the node")).command("kubectl get nodes").auto();
+        let plain = Remedy::guided(say!("look at the node")).step(Command::reads("kubectl get nodes")).auto();
         assert_eq!(adapted(plain.clone(), &cluster), plain);
     }
 }

@@ -9,8 +9,9 @@ use crate::clean::{self, clean};
 use crate::facts::Cluster;
 use crate::lang::Lang;
 use crate::page::{Ink, Page};
-use crate::report::ApiVersion;
+use crate::report::{ApiVersion, Declaration, Location, Step};
 use crate::say;
+use crate::shell::{Aim, Command, Effect};
 
 /// A remedy as steps for a person.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
@@ -35,15 +36,35 @@ pub enum RunbookKind {
 }
 
 #[derive(Clone, Debug, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
 pub struct Instruction {
+    /// The line as in the `commands` of a report: a comment if it must not run unchecked.
     pub command: String,
+    /// The command alone, never a comment.
+    pub bare_command: String,
+    #[serde(flatten)]
+    pub declaration: Declaration,
     pub expect: Text,
+}
+
+impl Instruction {
+    fn new(line: &str, step: &Command) -> Self {
+        let Step { command, declaration } = step.into();
+        Self { command: line.to_owned(), bare_command: command, declaration, expect: expect(step.effect) }
+    }
+
+    /// Makes it reach its cluster wherever it is pasted.
+    pub(crate) fn aim(&mut self, aim: &Aim) {
+        self.command = aim.aimed(&self.command);
+        self.bare_command = aim.aimed(&self.bare_command);
+        self.declaration.aim(aim);
+    }
 }
 
 /// The runbook of a finding, from its remedy. Without a cluster there is nothing to look at in it first.
 pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_hand: Option<Text>) -> Runbook {
-    let changes = finding.remedy.commands.iter().any(|command| self::changes(command));
-    let changed = cluster.filter(|_| changes);
+    let steps = finding.remedy.current_steps();
+    let changed = cluster.filter(|_| !steps.iter().all(Command::only_reads));
     let code = id.split('/').next().unwrap_or_default();
     let mut before = vec![say!("read the page: kubectl rookdoctor explain {}", code)];
     if let Some(cluster) = changed {
@@ -62,7 +83,8 @@ pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_ha
             code
         ));
     }
-    let step = |command: &String| Instruction { command: command.clone(), expect: verb(command).expect() };
+    // A command that had to be cut could do harm.
+    let whole = finding.remedy.commands.iter().zip(steps.iter()).filter(|(line, _)| line.len() <= clean::COMMAND);
     Runbook {
         api_version: ApiVersion::V1,
         kind: RunbookKind::Runbook,
@@ -71,117 +93,38 @@ pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_ha
         why_by_hand,
         remedy: finding.remedy.summary.clone(),
         before,
-        steps: finding.remedy.commands.iter().map(step).collect(),
+        steps: whole.map(|(line, step)| Instruction::new(line, step)).collect(),
         stop_when,
     }
 }
 
-/// Whether a command of a remedy changes anything.
+/// Whether a line without a declaration counts as changing something. It always does: ask [`Command::effect`] instead.
+#[doc(hidden)]
 pub fn changes(command: &str) -> bool {
-    verb(command).changes()
+    !Command::undeclared(command).only_reads()
 }
 
-/// What has to wait is a remark: `# after the upgrade: kubectl …`. When, and the command.
-fn when(command: &str) -> (Option<&str>, &str) {
-    let remark = command.strip_prefix("# ").and_then(|remark| remark.split_once(": "));
-    remark.map_or((None, command), |(when, command)| (Some(when), command))
-}
-
-/// What a command of a remedy does, by its words.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Verb {
-    Look,
-    Wait,
-    Restart,
-    DeletePod,
-    DeleteObject,
-    Edit,
-    Scale,
-    Node,
-    CephChange,
-    Host,
-}
-
-fn verb(command: &str) -> Verb {
-    let (_, command) = when(command);
-    let words: Vec<&str> = command.split_whitespace().collect();
-    let has = |word: &str| words.contains(&word);
-    if words.first() != Some(&"kubectl") && words.first() != Some(&"ceph") {
-        return Verb::Host;
-    }
-    if has("exec") || words.first() == Some(&"ceph") {
-        let changing = [
-            "set",
-            "unset",
-            "rm",
-            "create",
-            "enable",
-            "disable",
-            "fail",
-            "purge",
-            "out",
-            "in",
-            "repair",
-            "archive",
-            "archive-all",
-            "unset-group",
-            "set-group",
-            "destroy",
-            "reweight",
-            "add",
-            "delete",
-            "mute",
-            "apply",
-        ];
-        let ceph =
-            words.iter().position(|word| word.ends_with("ceph") || ["rbd", "rados", "radosgw-admin"].contains(word));
-        let after = ceph.map_or(&words[..], |at| &words[at..]);
-        let reads = after.iter().any(|word| ["ls", "get", "dump", "status", "stat", "tree", "df"].contains(word));
-        return if after.iter().any(|word| changing.contains(word)) && !reads { Verb::CephChange } else { Verb::Look };
-    }
-    match () {
-        () if has("debug") && has("rm") => Verb::Host,
-        () if has("delete") && (has("pod") || has("pods") || command.contains("pod/")) => Verb::DeletePod,
-        () if has("delete") => Verb::DeleteObject,
-        () if has("wait") || has("status") => Verb::Wait,
-        () if has("restart") => Verb::Restart,
-        () if has("scale") => Verb::Scale,
-        () if has("cordon") || has("uncordon") || has("drain") || has("taint") => Verb::Node,
-        () if ["edit", "patch", "apply", "label", "annotate", "set", "create", "replace"].iter().any(|it| has(it)) => {
-            Verb::Edit
-        }
-        () => Verb::Look,
+fn expect(effect: Effect) -> Text {
+    match effect {
+        Effect::Reads => say!("it only reads; stop if it contradicts the evidence of the finding"),
+        Effect::Changes => say!("no error; if a deletion hangs, a finalizer holds it: do not remove that, stop"),
+        Effect::Disrupts => say!("no error; wait until what it restarts is Ready and Ceph is no worse than before"),
+        Effect::Destroys => say!("no error; it cannot be undone, so check the names and your backup first"),
     }
 }
 
-impl Verb {
-    fn changes(self) -> bool {
-        !matches!(self, Self::Look | Self::Wait)
-    }
-
-    fn expect(self) -> Text {
-        match self {
-            Self::Look => {
-                say!("it only reads; stop if it contradicts the evidence of the finding")
-            }
-            Self::Wait => {
-                say!("it ends by itself, with \"condition met\" or \"successfully rolled out\"; if not, stop")
-            }
-            Self::Restart => say!("\"restarted\"; then old pods go and new ones become Ready, one after the other"),
-            Self::DeletePod => say!(
-                "\"deleted\"; a new pod of the same owner appears within seconds and becomes Ready before the next command"
-            ),
-            Self::DeleteObject => {
-                say!("\"deleted\", within seconds; if it hangs, a finalizer holds it: do not remove that, stop")
-            }
-            Self::Edit => {
-                say!("\"edited\", \"patched\", \"configured\" or the like; \"unchanged\" means that it was so before")
-            }
-            Self::Scale => say!("\"scaled\"; then the pods appear or go"),
-            Self::Node => say!("the output says what was done to the node; kubectl get nodes shows it"),
-            Self::CephChange => say!("no error, and ceph status no worse than before within a minute"),
-            Self::Host => say!("it runs on the host that the remedy names; no error"),
-        }
+/// What a step does and where: `changes something, on worker-2`.
+fn heading(declaration: &Declaration) -> Text {
+    let effect = match declaration.effect {
+        Effect::Reads => say!("read-only"),
+        Effect::Changes => say!("makes a change"),
+        Effect::Disrupts => say!("disruptive"),
+        Effect::Destroys => say!("CAN LOSE DATA"),
+    };
+    match (declaration.runs_on, &declaration.host) {
+        (Location::ExternalCeph, _) => say!("{}; run it on the external Ceph cluster", effect),
+        (_, Some(host)) => say!("{}; run it on {}", effect, host),
+        (_, None) => say!("{}; run it on your workstation", effect),
     }
 }
 
@@ -197,38 +140,53 @@ pub fn human(runbook: &Runbook, width: usize, lang: Lang) -> String {
     page.label(&say!("Remedy, by hand").told(lang));
     said(&mut page, "", &runbook.remedy, lang);
     section(&mut page, &say!("First"), &runbook.before, lang);
-    for (at, step) in runbook.steps.iter().enumerate().filter(|(_, step)| step.command.len() <= clean::COMMAND) {
-        page.blank();
-        let number = format!("    {}. ", at + 1);
-        page.hang_unwrapped(&[(Ink::Plain, &number)], Ink::Command, &clean(&step.command, clean::COMMAND));
-        page.hang(&[(Ink::Plain, "       ")], Ink::Plain, &say!("expect: {}", step.expect).told(lang));
+    for (at, step) in runbook.steps.iter().enumerate() {
+        instruction(&mut page, at + 1, step, lang);
     }
     section(&mut page, &say!("Stop when"), &runbook.stop_when, lang);
     page.finish()
 }
 
+/// The command stands alone on its line, so that it can be copied.
+fn instruction(page: &mut Page, number: usize, step: &Instruction, lang: Lang) {
+    const INDENT: &str = "       ";
+    let Declaration { effect, precondition, note, .. } = &step.declaration;
+    let detail = |page: &mut Page, text: Text| page.hang(&[(Ink::Plain, INDENT)], Ink::Plain, &text.told(lang));
+    let ink = if *effect == Effect::Destroys { Ink::Critical } else { Ink::Bold };
+    page.blank();
+    page.hang(&[(Ink::Plain, &format!("    {number}. "))], ink, &heading(&step.declaration).told(lang));
+    if let Some(precondition) = precondition {
+        detail(page, say!("condition: {}", precondition));
+    }
+    page.line(INDENT, Ink::Command, &step.bare_command);
+    if let Some(note) = note {
+        detail(page, say!("note: {}", note));
+    }
+    detail(page, say!("expect: {}", step.expect));
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::{ObjectRef, Remedy};
+
+    fn page(step: Command) -> String {
+        let finding = Finding::warning(ObjectRef::node("w1"), say!("x"), Remedy::guided(say!("x")).step(step));
+        human(&runbook("NODE001/Node/w1", &finding, None, None), 120, Lang::default())
+    }
 
     #[test]
-    fn commands_are_known_by_their_words() {
-        for (command, expected) in [
-            ("kubectl -n a get pods -o wide", Verb::Look),
-            ("kubectl -n a delete pod x", Verb::DeletePod),
-            ("kubectl -n a delete job x", Verb::DeleteObject),
-            ("kubectl -n a edit net-attach-def x", Verb::Edit),
-            ("kubectl -n a rollout restart deployment x", Verb::Restart),
-            ("kubectl -n a rollout status deployment x", Verb::Wait),
-            ("kubectl -n a exec deploy/rook-ceph-operator -- ceph osd tree --conf=/x", Verb::Look),
-            ("kubectl -n a exec deploy/rook-ceph-operator -- ceph osd unset noout --conf=/x", Verb::CephChange),
-            ("kubectl -n a exec deploy/rook-ceph-operator -- ceph osd pool ls detail", Verb::Look),
-            ("systemctl restart chronyd", Verb::Host),
-            ("kubectl debug node/w1 -it --profile=sysadmin --image=busybox -- rm /host/x", Verb::Host),
-            ("kubectl debug node/w1 -it --image=busybox -- ls /host/x", Verb::Look),
-            ("kubectl uncordon w1", Verb::Node),
-        ] {
-            assert_eq!(verb(command), expected, "{command}");
-        }
+    fn only_a_step_that_is_declared_so_is_said_to_read() {
+        assert!(page(Command::reads("ceph osd tree")).contains("it only reads"));
+        assert!(!page(Command::changes("ceph osd add-noout osd.1")).contains("it only reads"));
+        assert!(!page(Command::undeclared("kubectl get pods")).contains("it only reads"));
+    }
+
+    #[test]
+    fn a_step_shows_its_declaration_and_the_bare_command() {
+        let page = page(Command::disrupts("systemctl restart kubelet").on("w1").when("if the host answers"));
+        let lines: Vec<&str> = page.lines().map(str::trim).collect();
+        let step = ["1. disruptive; run it on w1", "condition: if the host answers", "systemctl restart kubelet"];
+        assert!(lines.windows(3).any(|window| window == step), "{page}");
     }
 }

@@ -8,9 +8,9 @@ messages:
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_PROVISIONER_IMAGE'
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE'
   run:
-  - '# if the nodes reach the public registries: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":null}}'''
-  - '# likewise, unless ceph-fuse or rbd-nbd is in use (all node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}'''
-  - '# if other images of CSI are set there too: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":null}}''', if: 'if the nodes reach the public registries'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'likewise, unless ceph-fuse or rbd-nbd is in use (all node plugins restart)'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if other images of CSI are set there too'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error generating accessibility requirements: no available topology found'
   source: https://github.com/ceph/ceph-csi/issues/4777
 - says: 'CephFS: mount failed'
@@ -18,7 +18,8 @@ messages:
   means: 'this volume is of the old kind that the kubelet mounts itself: it names fixed monitors, which no longer exist or do not answer'
   cure: 'Compare the addresses in the message with those of the monitors now, and write the new ones into the volume (cephfs.monitors). Better move to a CSI volume, which follows the monitors.'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
-  run: ['# if the volume stands in the template of the pod, for cephfs.monitors: kubectl -n {object_ns} edit {workload}']
+  run:
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the volume stands in the template of the pod, for cephfs.monitors'}
   seen: 'MountVolume.SetUp failed for volume "site" : CephFS: mount failed: mount failed: exit status 32'
   source: https://github.com/rook/rook/issues/5842
 - says: 'need a valid data pool'
@@ -26,9 +27,9 @@ messages:
   cure: 'Make the StorageClass again with one of the data pools of the filesystem in parameter pool (Rook names them <filesystem>-<name> or <filesystem>-data0), or without pool. Pending claims follow when they are made again.'
   look: ['StorageClass/{storageclass} parameters.pool']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with a data pool of the filesystem in pool, or without pool: kubectl replace --force -f {storageclass}.yaml'
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with a data pool of the filesystem in pool, or without pool'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls'}
   seen: 'rados: ret=-22, Invalid argument: "invalid pool layout ''replicapool'' -- need a valid data pool"'
   source: https://github.com/rook/rook/issues/11272
 - says: 'ceph CSI image needs to be at least version'
@@ -37,14 +38,16 @@ messages:
   means: 'this release of Rook does not support the version of the ceph-csi image that it is told to use: it is older than Rook wants, or newer than Rook knows'
   cure: 'Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook takes the version that fits, or upgrade Rook to a release that knows the image.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
-  run: ['# if the nodes reach quay.io, and neither ceph-fuse nor rbd-nbd is in use (all node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'if the nodes reach quay.io, and neither ceph-fuse nor rbd-nbd is in use (all node plugins restart)'}
   seen: 'ceph-csi: failed to reconcile failed to configure ceph csi: invalid csi version: ceph CSI image needs to be at least version "v3.9.0"'
   source: https://github.com/rook/rook/issues/15360
 - says: 'does not support block volume provisioning'
   means: 'the provisioner of this StorageClass makes only volumes with a filesystem, and OSDs need raw block devices'
   cure: 'Name a StorageClass that can make block volumes in volumeClaimTemplates of the device set, then delete the waiting claims. For disks of the nodes themselves name them in spec.storage.nodes instead, without claims.'
   look: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.storageClassName']
-  run: ['kubectl -n {ns} edit cephcluster {cluster}']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: rancher.io/local-path does not support block volume provisioning
   source: https://github.com/rancher/local-path-provisioner/issues/463
 # How the driver finds the Ceph cluster
@@ -53,25 +56,26 @@ messages:
   cure: Recreate the StorageClass with clusterID set to the namespace of the CephCluster, or to status.info.clusterID of a subvolume group or RADOS namespace. If {id} is right, restart rook-ceph-operator, which writes the entry.
   look: ['StorageClass/{storageclass} parameters.clusterID']
   run:
-  - '# if {id} is right: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if it is not, with the right clusterID in the file: kubectl replace --force -f {storageclass}.yaml'
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if {id} is right'}
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is not, with the right clusterID in the file'}
   seen: 'failed to fetch monitor list using clusterID (rook): missing configuration for cluster ID "rook"'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/csiconfig.go
 - says: 'empty monitor list for cluster ID ({id}) in config'
   means: 'the CSI configuration has cluster {id} without any monitor address'
   cure: Bring the monitors into quorum first; the operator writes their addresses when they run. If they have quorum, restart rook-ceph-operator so that it writes them again.
   look: ['Pods {ns} app=rook-ceph-mon']
-  run: ['# when the monitors have quorum: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the monitors have quorum'}
   seen: 'failed to fetch monitor list using clusterID (rook-ceph): empty monitor list for cluster ID (rook-ceph) in config'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/csiconfig.go
 - says: 'error fetching configuration for cluster ID "{id}"'
   means: the file config.json with the Ceph clusters is not in the CSI pod
   cure: 'Restart rook-ceph-operator, which writes ConfigMap ceph-csi-config (classic CSI: rook-ceph-csi-config) for each CephCluster; then restart the CSI pods.'
   run:
-  - 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# when the ConfigMap is there, for the controller pods: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)'''
-  - '# and for the node plugins on {node}, unless ceph-fuse or rbd-nbd is in use: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)'''
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'when the ConfigMap is there, for the controller pods'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'and for the node plugins on {node}, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'error fetching configuration for cluster ID "rook-ceph": open /etc/ceph-csi-config/config.json: no such file or directory'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/csiconfig.go
 # The same where ceph-csi was installed without Rook, so that a person writes the configuration
@@ -81,10 +85,10 @@ messages:
   cure: 'Add an entry with clusterID {id} and the addresses of the monitors to config.json of the ConfigMap ceph-csi-config (with Helm csiConfig in the values of the chart). If {id} is not the fsid of the Ceph cluster, recreate the StorageClass with that instead.'
   look: ['StorageClass/{storageclass} parameters.clusterID']
   run:
-  - 'ceph fsid && ceph mon dump  # on a host of Ceph'
-  - '# if {id} is that fsid, without Helm: kubectl -n {ns} edit configmap ceph-csi-config'
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if it is not, with the fsid as clusterID in the file: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'ceph fsid && ceph mon dump', on: 'a host of Ceph'}
+  - {changes: 'kubectl -n {ns} edit configmap ceph-csi-config', if: 'if {id} is that fsid, without Helm'}
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is not, with the fsid as clusterID in the file'}
   seen: 'failed to fetch monitor list using clusterID (pve): missing configuration for cluster ID "pve"'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/csiconfig.go
 - says: 'empty monitor list for cluster ID ({id}) in config'
@@ -92,8 +96,8 @@ messages:
   means: 'the CSI configuration has cluster {id} without any monitor address'
   cure: 'Write the addresses of the monitors into config.json of the ConfigMap ceph-csi-config (with Helm csiConfig in the values of the chart).'
   run:
-  - 'ceph mon dump  # on a host of Ceph'
-  - '# with these addresses, without Helm: kubectl -n {ns} edit configmap ceph-csi-config'
+  - {reads: 'ceph mon dump', on: 'a host of Ceph'}
+  - {changes: 'kubectl -n {ns} edit configmap ceph-csi-config', if: 'with these addresses, without Helm'}
   seen: 'failed to fetch monitor list using clusterID (pve): empty monitor list for cluster ID (pve) in config'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/csiconfig.go
 - says: 'connecting failed: rados: ret=-13, Permission denied'
@@ -104,9 +108,9 @@ messages:
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name'
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/node-stage-secret-name'
   run:
-  - '# for the key and the rights of the user: ceph auth get client.<user>  # on a host of Ceph'
-  - '# with that key: kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"<user>","userKey":"<key>"}}'''
-  - '# then, for the pod of the driver that fails: kubectl -n {ns} delete pod <pod>'
+  - {reads: 'ceph auth get client.<user>', on: 'a host of Ceph', if: 'for the key and the rights of the user'}
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"<user>","userKey":"<key>"}}''', if: 'with that key'}
+  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for the pod of the driver that fails'}
   seen: 'failed to get connection: connecting failed: rados: ret=-13, Permission denied'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go
 - says: 'connecting failed: rados: ret=-1, Operation not permitted'
@@ -117,9 +121,9 @@ messages:
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name'
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/node-stage-secret-name'
   run:
-  - '# for the key and the rights of the user: ceph auth get client.<user>  # on a host of Ceph'
-  - '# with that key: kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"<user>","userKey":"<key>"}}'''
-  - '# then, for the pod of the driver that fails: kubectl -n {ns} delete pod <pod>'
+  - {reads: 'ceph auth get client.<user>', on: 'a host of Ceph', if: 'for the key and the rights of the user'}
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"<user>","userKey":"<key>"}}''', if: 'with that key'}
+  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for the pod of the driver that fails'}
   seen: 'failed to get connection: connecting failed: rados: ret=-1, Operation not permitted'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/docs/capabilities.md
 - says: 'running mount args: [-t ceph v2:'
@@ -127,8 +131,8 @@ messages:
   means: 'the mount was given no monitor address that it understands: it knows plain ones, and none with a prefix such as v2:'
   cure: 'Write plain addresses into monitors of config.json in the ConfigMap ceph-csi-config, one for each monitor, such as 192.0.2.1:6789, without v2: before and /0 behind. Then restart the pods of the driver.'
   run:
-  - 'kubectl -n {operator_ns} edit configmap ceph-csi-config'
-  - '# then, for the node plugin on {node}: kubectl -n {operator_ns} delete pod <pod>'
+  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod>', if: 'then, for the node plugin on {node}'}
   seen: 'an error (exit status 234) occurred while running mount args: [-t ceph v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0:/volumes/csi/a /b] stderr: unable to get monitor info from DNS SRV with service name: ceph-mon'
   source: https://github.com/ceph/ceph-csi/issues/3309
 - says: 'missing domain labels [{...}] on node'
@@ -136,23 +140,24 @@ messages:
   means: 'the driver is told to take its topology from node labels (--domainlabels) that the node does not have'
   cure: 'If you want no topology, take the labels out of topology.domainLabels in the values of the chart, or --domainlabels out of the manifest; else give every node these labels. The chart ceph-csi-rbd 3.12.0 sets them unasked: upgrade it to 3.12.1 or later.'
   run:
-  - '# if you want topology, for each label and node: kubectl label node {node} <label>=<value>'
-  - '# if you want none, without Helm, to take --domainlabels out: kubectl -n {object_ns} edit {workload}'
+  - {changes: 'kubectl label node {node} <label>=<value>', if: 'if you want topology, for each label and node'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if you want none, without Helm, to take --domainlabels out'}
   seen: 'missing domain labels [failure-domain/region failure-domain/zone] on node "w1"'
   source: https://github.com/ceph/ceph-csi/issues/4775
 - says: 'error mounting ceph root: {...}modprobe [ceph]'
   lasts: true
   means: 'the provisioner mounts the filesystem itself, and cannot load the kernel module ceph from its pod'
   cure: 'Mount /lib/modules of the host into the container csi-cephfsplugin of the provisioner, as the node plugin has it, or load the module on the nodes with "modprobe ceph". Better upgrade ceph-csi: later releases make volumes without a mount.'
-  run: ['# on each node that may run the provisioner: modprobe ceph  # on {node}']
+  run:
+  - {changes: 'modprobe ceph', on: '{node}', if: 'on each node that may run the provisioner'}
   seen: 'error mounting ceph root: an error occurred while running (45) modprobe [ceph]: exit status 1: '
   source: https://github.com/ceph/ceph-csi/issues/317
 - says: 'clusterID must be set'
   means: the StorageClass has no parameter clusterID
   cure: Delete the StorageClass and recreate it with parameters.clusterID set to the namespace of the CephCluster. Parameters cannot be changed in place; existing volumes are not touched.
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with clusterID set to {ns} in the parameters: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with clusterID set to {ns} in the parameters'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = InvalidArgument desc = clusterID must be set'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/errors.go
 
@@ -161,10 +166,10 @@ messages:
   means: the key in the CSI secret is not the one that Ceph has for this user
   cure: Restart rook-ceph-operator, which writes the secrets rook-csi-* again, then delete the CSI pod. For an external cluster run the import script again. A secret of your own needs the key from "ceph auth get-key".
   run:
-  - '# if the StorageClass names Rook''s secrets: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# for a secret of your own: kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userKey":"<key>"}}'''
-  - '# then, if a claim waits: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)'''
-  - '# or if a mount waits, unless ceph-fuse or rbd-nbd is in use: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)'''
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the StorageClass names Rook''s secrets'}
+  - {changes: 'kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userKey":"<key>"}}''', if: 'for a secret of your own'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then, if a claim waits'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'or if a mount waits, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'failed to get connection: connecting failed: rados: ret=-13, Permission denied'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go
 - says: 'connecting failed: rados: ret=-13'
@@ -173,11 +178,11 @@ messages:
   means: 'the key in the CSI secret is not the one that Ceph has for this user'
   cure: 'Run create-external-cluster-resources.py on the external cluster again and import its output, which writes the CSI secrets anew. Then delete the CSI pod.'
   run:
-  - '# on the provider, with the flags of the first import: python3 create-external-cluster-resources.py --rbd-data-pool-name <pool> --namespace {ns} --format bash'
-  - '# here, after pasting what that prints: . import-external-cluster.sh'
-  - '# if the import says that the secret exists, and leaves it: kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userKey":"<key>"}}'''
-  - '# then, if a claim waits: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)'''
-  - '# or if a mount waits, unless ceph-fuse or rbd-nbd is in use: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)'''
+  - {changes: 'python3 create-external-cluster-resources.py --rbd-data-pool-name <pool> --namespace {ns} --format bash', on: 'external-ceph', if: 'with the flags of the first import'}
+  - {changes: '. import-external-cluster.sh', if: 'here, after pasting what that prints'}
+  - {changes: 'kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userKey":"<key>"}}''', if: 'if the import says that the secret exists, and leaves it'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then, if a claim waits'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'or if a mount waits, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'failed to get connection: connecting failed: rados: ret=-13, Permission denied'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go'
 - says: 'connecting failed: rados: ret=-1, Operation not permitted'
@@ -185,25 +190,26 @@ messages:
   cure: 'Write the user without the prefix client. (admin, not client.admin), with the key from "ceph auth get", not encoded twice. Give it the rights that ceph-csi documents. Rook''s own secrets are rook-csi-rbd-provisioner and rook-csi-cephfs-provisioner; name them in the StorageClass.'
   look: ['StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name']
   run:
-  - '# for the key and the rights of the user: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>'
-  - '# for a secret of your own: kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"<user>","userKey":"<key>"}}'''
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the key and the rights of the user'}
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"<user>","userKey":"<key>"}}''', if: 'for a secret of your own'}
   seen: 'rpc error: code = InvalidArgument desc = failed to get connection: connecting failed: rados: ret=-1, Operation not permitted'
   source: https://github.com/ceph/ceph-csi/issues/4563
 - says: 'desc = rados: ret=-1, Operation not permitted'
   means: the CSI user may log in, but has no right to write to these pools; for CephFS the rights ask for a tag that the pools lack
   cure: 'CephFS: set the tags with "ceph osd pool application set <metadata pool> cephfs metadata <filesystem>" and "... <data pool> cephfs data <filesystem>"; "tag cephfs metadata=" in the caps must name the filesystem, not the pool. RBD: give the user osd "profile rbd" for this pool with "ceph auth caps".'
   run:
-  - '# for CephFS: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool application set <metadata pool> cephfs metadata {filesystem}'
-  - '# and for each of its data pools: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool application set <data pool> cephfs data {filesystem}'
-  - '# for RBD, to see the rights that the user has: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>'
-  - '# for RBD, repeating the other rights that it needs: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd pool={pool}'''
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool application set <metadata pool> cephfs metadata {filesystem}', if: 'for CephFS'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool application set <data pool> cephfs data {filesystem}', if: 'and for each of its data pools'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for RBD, to see the rights that the user has'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd pool={pool}''', if: 'for RBD, repeating the other rights that it needs'}
   seen: 'failed to provision volume with StorageClass "cephfs": rpc error: code = Internal desc = rados: ret=-1, Operation not permitted'
   source: https://github.com/ceph/ceph-csi/issues/5195
 - says: 'connecting failed: rados: ret=-110, Connection timed out'
   means: 'no monitor answers the CSI pod: wrong addresses, a firewall, or no quorum'
   cure: Open ports 3300, 6789 and 6800-7568 between CSI pods and storage nodes; from the CSI pod curl to port 3300 of a monitor must answer "ceph v2". If the monitors have no quorum, bring them back first.
   look: ['Pods {ns} app=rook-ceph-mon', 'ConfigMap/rook-ceph-mon-endpoints data.data']
-  run: ['# if firewalld closes them: firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload  # on each host of Ceph, if it is on the host network']
+  run:
+  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them'}
   seen: 'failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go
 - says: 'connecting failed: rados: ret=-110, Connection'
@@ -213,13 +219,15 @@ messages:
   means: 'the Ceph daemons are reached through a Multus network, into which this node itself has no way'
   cure: 'Give every node an address on the public network of Multus, or a route to the addresses of its pods: volumes are mounted by the node, not by a pod. With macvlan the node needs a macvlan interface of its own, since it does not reach pods through the master interface.'
   look: ['CephCluster spec.network.selectors.public', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run: ['# to see whether the node has a way there: ip route get <public address of an osd>  # on {node}']
+  run:
+  - {reads: 'ip route get <public address of an osd>', on: '{node}', if: 'to see whether the node has a way there'}
   seen: 'failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go'
 - says: 'resize volume "{volume}" by resizer "{prefix}.{family}.csi.ceph.com"{...}provided secret is empty'
   means: the volume names no secret for expanding, since its StorageClass had none when the volume was made
   cure: 'Set spec.csi.controllerExpandSecretRef of the PersistentVolume to the name and namespace of the secret (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner). For new volumes recreate the StorageClass with csi.storage.k8s.io/controller-expand-secret-name and -namespace.'
-  run: ['# if the volume uses Rook''s secrets: kubectl patch pv {volume} --type merge -p ''{"spec":{"csi":{"controllerExpandSecretRef":{"name":"rook-csi-{family}-provisioner","namespace":"{ns}"}}}}''']
+  run:
+  - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"csi":{"controllerExpandSecretRef":{"name":"rook-csi-{family}-provisioner","namespace":"{ns}"}}}}''', if: 'if the volume uses Rook''s secrets'}
   seen: 'resize volume "pvc-1" by resizer "rook-ceph.rbd.csi.ceph.com" failed: rpc error: code = Internal desc = provided secret is empty'
   source: https://github.com/rook/rook/issues/5379
 - says: 'resize volume{...}provided secret is empty'
@@ -227,19 +235,19 @@ messages:
   cure: 'Set spec.csi.controllerExpandSecretRef of the PersistentVolume to the name and namespace of the secret (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner). For new volumes recreate the StorageClass with csi.storage.k8s.io/controller-expand-secret-name and -namespace.'
   look: ['PersistentVolume/{pv} spec.csi.driver']
   run:
-  - '# for RBD with the secrets of Rook: kubectl patch pv {pv} --type merge -p ''{"spec":{"csi":{"controllerExpandSecretRef":{"name":"rook-csi-rbd-provisioner","namespace":"{ns}"}}}}'''
-  - '# for CephFS with the secrets of Rook: kubectl patch pv {pv} --type merge -p ''{"spec":{"csi":{"controllerExpandSecretRef":{"name":"rook-csi-cephfs-provisioner","namespace":"{ns}"}}}}'''
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# for new volumes, with controller-expand-secret-name and -namespace in the file: kubectl replace --force -f {storageclass}.yaml'
+  - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"csi":{"controllerExpandSecretRef":{"name":"rook-csi-rbd-provisioner","namespace":"{ns}"}}}}''', if: 'for RBD with the secrets of Rook'}
+  - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"csi":{"controllerExpandSecretRef":{"name":"rook-csi-cephfs-provisioner","namespace":"{ns}"}}}}''', if: 'for CephFS with the secrets of Rook'}
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with controller-expand-secret-name and -namespace in the file'}
   seen: 'resize volume "pvc-1" by resizer "rook-ceph.rbd.csi.ceph.com" failed: rpc error: code = Internal desc = provided secret is empty'
   source: https://github.com/rook/rook/issues/5379
 - says: 'snapshot{...}provided secret is empty'
   means: the VolumeSnapshotClass names no secret, so the driver may not take or delete snapshots
   cure: 'Add csi.storage.k8s.io/snapshotter-secret-name and -secret-namespace to the parameters of the VolumeSnapshotClass by recreating it (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner). Take the snapshot again. To delete an old one, set the annotations snapshot.storage.kubernetes.io/deletion-secret-* of its content.'
   run:
-  - '# for the class of the snapshot: kubectl get volumesnapshotclass <class> -o yaml > snapshotclass.yaml'
-  - '# with snapshotter-secret-name and -namespace in the file: kubectl replace --force -f snapshotclass.yaml'
-  - '# for an old snapshot whose deletion hangs: kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/deletion-secret-name=<secret> snapshot.storage.kubernetes.io/deletion-secret-namespace={ns}'
+  - {reads: 'kubectl get volumesnapshotclass <class> -o yaml > snapshotclass.yaml', if: 'for the class of the snapshot'}
+  - {changes: 'kubectl replace --force -f snapshotclass.yaml', if: 'with snapshotter-secret-name and -namespace in the file'}
+  - {changes: 'kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/deletion-secret-name=<secret> snapshot.storage.kubernetes.io/deletion-secret-namespace={ns}', if: 'for an old snapshot whose deletion hangs'}
   seen: 'Failed to check and update snapshot content: failed to take snapshot of the volume 0001-0009-rook-ceph-1: "rpc error: code = InvalidArgument desc = provided secret is empty"'
   source: https://github.com/rook/rook/issues/8728
 - says: 'failed to provision volume{...}provided secret is empty'
@@ -247,8 +255,8 @@ messages:
   cure: 'Recreate the StorageClass with csi.storage.k8s.io/provisioner-secret-name and -namespace (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner in the namespace of the CephCluster). The waiting claim is tried again by itself.'
   look: ['StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with provisioner-secret-name and -namespace in the file: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with provisioner-secret-name and -namespace in the file'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = InvalidArgument desc = provided secret is empty'
   source: https://github.com/ceph/ceph-csi/issues/783
 - says: 'MountVolume{...}provided secret is empty'
@@ -256,9 +264,9 @@ messages:
   cure: 'Recreate the StorageClass with csi.storage.k8s.io/node-stage-secret-name and -namespace (Rook: rook-csi-rbd-node or rook-csi-cephfs-node). A volume that holds data needs a new PersistentVolume object for the same volumeHandle with spec.csi.nodeStageSecretRef; set its reclaim policy to Retain before.'
   look: ['PersistentVolume/{pv} spec.csi.nodeStageSecretRef']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with node-stage-secret-name and -namespace in the file: kubectl replace --force -f {storageclass}.yaml'
-  - '# if the volume holds data, before its object is made anew: kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with node-stage-secret-name and -namespace in the file'}
+  - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if the volume holds data, before its object is made anew'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = InvalidArgument desc = provided secret is empty'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/nodeserver.go
 - says: 'provided secret is empty'
@@ -266,8 +274,8 @@ messages:
   means: the StorageClass or volume names no secret for this step, or the secret has no data
   cure: Add the missing pair csi.storage.k8s.io/...-secret-name and -secret-namespace (provisioner, controller-expand, node-stage) to the StorageClass by recreating it. Volumes that exist keep what their PersistentVolume says in spec.csi.
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with the missing pair of secret-name and secret-namespace in the file: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the missing pair of secret-name and secret-namespace in the file'}
   seen: 'GRPC error: rpc error: code = InvalidArgument desc = provided secret is empty'
   source: https://github.com/ceph/ceph-csi/issues/783
 - says: 'missing ID field ''{field}'' in secrets'
@@ -277,26 +285,26 @@ messages:
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name'
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/node-stage-secret-name'
   run:
-  - '# for a secret of your own: kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"{field}":"<user>"}}'''
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# or with the secrets of Rook in the file: kubectl replace --force -f {storageclass}.yaml'
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"{field}":"<user>"}}''', if: 'for a secret of your own'}
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'or with the secrets of Rook in the file'}
   seen: 'rpc error: code = InvalidArgument desc = failed to get admin credentials from node stage secrets: missing ID field ''adminID'' in secrets'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/credentials.go
 - says: 'missing key field ''{field}'' in secrets'
   means: 'the CSI secret has no value under {field}'
   cure: Put the key of the Ceph user ("ceph auth get-key") under {field}. If Rook wrote the secret, restart rook-ceph-operator, which writes it again.
   run:
-  - '# if Rook wrote the secret: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# for a secret of your own, with what ceph auth get-key prints: kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"{field}":"<key>"}}'''
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook wrote the secret'}
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"{field}":"<key>"}}''', if: 'for a secret of your own, with what ceph auth get-key prints'}
   seen: 'rpc error: code = Internal desc = missing key field ''userKey'' in secrets'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/credentials.go
 - says: 'error getting secret {secret} in namespace {where}: secrets'
   means: 'the StorageClass names secret {secret} in namespace {where}, which does not exist'
   cure: 'Recreate the StorageClass with the name and namespace of a Secret that exists: Rook keeps rook-csi-rbd-provisioner, rook-csi-rbd-node and their CephFS siblings in the namespace of the CephCluster. A PersistentVolume that exists keeps the wrong name, so for these create the Secret {secret} as a copy of the right one. If Rook''s own are missing, the CephCluster is not ready yet.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with the right name and namespace in the file: kubectl replace --force -f {storageclass}.yaml'
-  - '# for volumes that exist, with the Secret that they should name: kubectl -n {ns} get secret <right-secret> -o json | jq ''{apiVersion, kind, type, data, metadata: {"name": "{secret}"}}'' | kubectl -n {where} create -f -'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the right name and namespace in the file'}
+  - {changes: 'kubectl -n {ns} get secret <right-secret> -o json | jq ''{apiVersion, kind, type, data, metadata: {"name": "{secret}"}}'' | kubectl -n {where} create -f -', if: 'for volumes that exist, with the Secret that they should name'}
   seen: 'failed to provision volume with StorageClass "ceph-block": error getting secret rook-csi-rbd-provisioner in namespace rook-ceph: secrets "rook-csi-rbd-provisioner" not found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 
@@ -306,8 +314,8 @@ messages:
   cure: Create CephBlockPool {pool}, or recreate the StorageClass with the right pool if the name is mistyped. The data pool of a CephFilesystem is called <file system>-data0 or <file system>-<pool name>.
   look: ['StorageClass/{storageclass} parameters.pool']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if the name is mistyped, with the right pool in the file: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if the name is mistyped, with the right pool in the file'}
   seen: 'rpc error: code = Internal desc = pool not found: pool (replicapool) not found in Ceph cluster'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/cephcmds.go
 - says: 'pool ID({id}) not found in Ceph cluster'
@@ -320,24 +328,24 @@ messages:
   cure: 'Recreate the StorageClass with the name of an existing CephFilesystem in fsName. If the name is right, the operator has not created the file system yet: its status says why.'
   look: ['StorageClass/{storageclass} parameters.fsName']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if the name is wrong, with an existing CephFilesystem in fsName: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if the name is wrong, with an existing CephFilesystem in fsName'}
   seen: 'rpc error: code = InvalidArgument desc = pool not found: could not find metadata pool for myfs'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/core/filesystem.go
 - says: 'empty pool name or topologyConstrainedPools to provision volume'
   means: the StorageClass has no parameter pool
   cure: Delete the StorageClass and recreate it with parameters.pool set to the name of a CephBlockPool.
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with the name of a CephBlockPool in parameters.pool: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the name of a CephBlockPool in parameters.pool'}
   seen: 'rpc error: code = InvalidArgument desc = missing required parameter: empty pool name or topologyConstrainedPools to provision volume'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - says: 'missing or empty pool name to provision volume from'
   means: the StorageClass has no parameter pool
   cure: Delete the StorageClass and recreate it with parameters.pool set to the name of a CephBlockPool.
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with the name of a CephBlockPool in parameters.pool: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the name of a CephBlockPool in parameters.pool'}
   seen: 'rpc error: code = InvalidArgument desc = missing or empty pool name to provision volume from'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 
@@ -347,15 +355,16 @@ messages:
   means: an earlier request for the same volume still hangs in the driver, mostly because Ceph does not answer
   cure: 'Repair what holds the first request: look at the health of Ceph and at the way from the CSI pod to monitors and OSDs. Then restart the provisioner pods (if a claim waits) or the node plugin on the node of the pod (if a mount waits); that drops the hanging request.'
   run:
-  - '# when Ceph answers again, if a claim waits: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)'''
-  - '# or if a mount waits, unless ceph-fuse or rbd-nbd is in use: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)'''
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'when Ceph answers again, if a claim waits'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'or if a mount waits, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'rpc error: code = Aborted desc = an operation with the given Volume ID pvc-11111111-2222-3333-4444-555555555555 already exists'
   source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-csi-common-issues.md
 - says: 'an operation with the given Snapshot ID {id} already exists'
   weak: true
   means: an earlier request for the same snapshot still hangs in the driver, mostly because Ceph does not answer
   cure: Look at the health of Ceph. When it is well again, restart the provisioner pods so that they drop the hanging request.
-  run: ['# when Ceph is well again: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'when Ceph is well again'}
   seen: 'rpc error: code = Aborted desc = an operation with the given Snapshot ID snapshot-11111111-2222-3333-4444-555555555555 already exists'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/idlocker.go
 - says: 'desc = an operation with the given Snapshot ID'
@@ -371,9 +380,9 @@ messages:
   means: another node still has the image open, often one that crashed or lost its network
   cure: 'Delete the old pod on the node that "rbd status" shows as watcher. If that node is dead for certain, taint it with node.kubernetes.io/out-of-service or block its address with "ceph osd blocklist add"; never while it may still write. A blocklist entry expires after one hour unless you give a time in seconds.'
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {image}'
-  - '# for the old pod on the node of that watcher: kubectl -n {claim_ns} delete pod <pod>'
-  - '# if the node of that watcher is powered off for certain: kubectl taint nodes <node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {image}'}
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'for the old pod on the node of that watcher'}
+  - {disrupts: 'kubectl taint nodes <node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'if the node of that watcher is powered off for certain'}
   seen: 'rpc error: code = Internal desc = rbd image replicapool/csi-vol-11111111-2222-3333-4444-555555555555 is still being used'
   source: https://github.com/ceph/ceph-csi/issues/4375
 - says: 'RBD image feature set mismatch'
@@ -381,9 +390,9 @@ messages:
   cure: 'Install a newer kernel on the node, or turn off the features that the message lists with "rbd feature disable". For new volumes set imageFeatures of the StorageClass to layering, which every kernel supports.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - '# if the kernel stays, for each image that exists: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>'
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# for new volumes, with only layering in imageFeatures: kubectl replace --force -f {storageclass}.yaml'
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists'}
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'RBD image feature set mismatch. You can disable features unsupported by the kernel with "rbd feature disable replicapool/csi-vol-1 object-map fast-diff deep-flatten".'
   source: https://github.com/ceph/ceph/pull/13812
 - says: 'unsupported krbd Feature'
@@ -391,9 +400,9 @@ messages:
   cure: 'Install a newer kernel (5.4 or later knows all features of Rook''s examples), or recreate the StorageClass with imageFeatures: layering. For volumes that exist turn the feature off with "rbd feature disable".'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - '# if the kernel stays, for each image that exists: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>'
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# for new volumes, with only layering in imageFeatures: kubectl replace --force -f {storageclass}.yaml'
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists'}
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'rpc error: code = Internal desc = unsupported krbd Feature'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/nodeserver.go
 - says: 'wrong fs type, bad option, bad superblock on /dev/{device}'
@@ -401,16 +410,16 @@ messages:
   cure: 'Upgrade the kernel of this node, or run the pod on a newer one, if its kernel log (dmesg) says "Superblock has unknown ... features"; for new volumes ext4 helps too (csi.storage.k8s.io/fstype). Otherwise take a snapshot first, then repair with fsck or xfs_repair. Never format the volume.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
-  - '# if the kernel is too old, so that the pod goes elsewhere: kubectl cordon {node}'
-  - 'dmesg -T | grep -iE ''xfs|ext4|superblock'' | tail -20  # on {node}'
+  - {changes: 'kubectl cordon {node}', if: 'if the kernel is too old, so that the pod goes elsewhere'}
+  - {reads: 'dmesg -T | grep -iE ''xfs|ext4|superblock'' | tail -20', on: '{node}'}
   seen: 'mount failed: exit status 32 Output: mount: /var/lib/kubelet/plugins/kubernetes.io/csi/globalmount: wrong fs type, bad option, bad superblock on /dev/rbd0, missing codepage or helper program, or other error.'
   source: https://github.com/ceph/ceph-csi/issues/966
 - says: 'desc = flatten in progress'
   means: Ceph still copies the data of the snapshot into this clone, as its chain of clones grew too long
   cure: 'Wait: the claim is tried again by itself. If the task does not move on, let another mgr take over ("ceph mgr fail"), since the mgr does this work.'
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'
-  - '# if the task does not move on: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'if the task does not move on'}
   seen: 'rpc error: code = Aborted desc = flatten in progress'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/errors.go
 - says: 'rbd: map failed: (22) Invalid argument'
@@ -418,8 +427,8 @@ messages:
   cure: 'Install kernel 5.11 or later on the node. If that cannot be, set spec.network.connections.requireMsgr2, encryption and compression of the CephCluster to false, so that clients use port 6789. Read the kernel log of the node: it names the option.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.network.connections']
   run:
-  - '# if the kernel must stay below 5.11, and traffic may go unencrypted: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"requireMsgr2":false,"encryption":{"enabled":false},"compression":{"enabled":false}}}}}'''
-  - 'dmesg -T | grep -E ''libceph|rbd'' | tail -20  # on {node}'
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"requireMsgr2":false,"encryption":{"enabled":false},"compression":{"enabled":false}}}}}''', if: 'if the kernel must stay below 5.11, and traffic may go unencrypted'}
+  - {reads: 'dmesg -T | grep -E ''libceph|rbd'' | tail -20', on: '{node}'}
   seen: 'rbd: sysfs write failed rbd: map failed: (22) Invalid argument'
   source: https://github.com/rook/rook/issues/11541
 - says: 'rbd: map failed: (95) Operation not supported'
@@ -427,9 +436,9 @@ messages:
   cure: 'Install kernel 5.4 or later on the node; 3.10 of CentOS 7 knows few features. Or set imageFeatures: layering in the StorageClass for new volumes, and take the other features off old images with "rbd feature disable".'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - '# if the kernel stays, for each image that exists: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>'
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# for new volumes, with only layering in imageFeatures: kubectl replace --force -f {storageclass}.yaml'
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists'}
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'rbd: sysfs write failed rbd: map failed: (95) Operation not supported'
   source: https://github.com/rook/rook/issues/9514
 - says: 'rbd: map failed: (6) No such device or address'
@@ -437,24 +446,25 @@ messages:
   cure: 'Install kernel 5.4 or later on the node, or take the features that the kernel log names off the image with "rbd feature disable". For new volumes set imageFeatures: layering in the StorageClass.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - '# if the kernel stays, for each image that exists: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>'
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# for new volumes, with only layering in imageFeatures: kubectl replace --force -f {storageclass}.yaml'
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists'}
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'rbd: sysfs write failed rbd: map failed: (6) No such device or address'
   source: https://github.com/ceph/ceph/pull/13812
 - says: 'rbd: map failed: (13) Permission denied'
   means: the Ceph user of the node plugin lacks rights, often the right to block the dead owner of an exclusive lock
   cure: 'Give the user mon "profile rbd" and osd "profile rbd". Rook''s own user client.csi-rbd-node has them. If the kernel log says "failed to blocklist client", only images with the feature exclusive-lock are hit.'
   run:
-  - '# for the rights of the user of the node plugin: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>'
-  - '# if it lacks them, repeating the other rights that it has: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd'''
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the rights of the user of the node plugin'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'if it lacks them, repeating the other rights that it has'}
   seen: 'rbd: sysfs write failed rbd: map failed: (13) Permission denied'
   source: https://github.com/ceph/ceph-csi/issues/5150
 - says: 'rbd: map failed: (5) Input/output error'
   means: 'the kernel of the node cannot speak with this Ceph cluster, mostly because it is too old or lacks a feature'
   cure: Install a kernel of 4.17 or later on the node, or lower the CRUSH tunables and the required client release of Ceph. The kernel log of the node names the lacking feature ("feature set mismatch").
   look: ['Node status.nodeInfo.kernelVersion']
-  run: ['dmesg -T | grep -E ''libceph|rbd'' | tail -20  # on {node}']
+  run:
+  - {reads: 'dmesg -T | grep -E ''libceph|rbd'' | tail -20', on: '{node}'}
   seen: 'rbd: sysfs write failed rbd: map failed: (5) Input/output error'
   source: https://github.com/ceph/ceph-csi/issues/2397
 - says: 'rbd: map failed: (30) Read-only file system'
@@ -465,22 +475,24 @@ messages:
 - says: 'cannot map image {image} it is not primary'
   means: the image is the secondary copy of a mirrored volume and must not be written here
   cure: 'If this site shall take over, demote the image at the other site first, then promote it here through the VolumeReplication (replicationState: primary). If not, run the application at the other site.'
-  run: ['# if this site shall take over, after the image was demoted at the other: kubectl -n {claim_ns} patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''']
+  run:
+  - {changes: 'kubectl -n {claim_ns} patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''', if: 'if this site shall take over, after the image was demoted at the other'}
   seen: 'cannot map image replicapool/csi-vol-1 it is not primary'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - says: 'rbd {image} is still being used'
   means: the image cannot be deleted while a node has it open
   cure: Delete the pod or VolumeAttachment that still uses the volume; "rbd status" shows its node, and a watcher of a dead node goes after some 30 seconds. The deletion is repeated by itself.
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {pool}/{image}'
-  - '# for the pod that still uses it on the node of that watcher: kubectl -n <namespace> delete pod <pod>'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {pool}/{image}'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod that still uses it on the node of that watcher'}
   seen: 'rpc error: code = Internal desc = rbd csi-vol-11111111-2222-3333-4444-555555555555 is still being used'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - says: 'rbd: map failed: (110) Connection timed out'
   means: the kernel of this node gets no answer from monitors or OSDs
   cure: Open ports 3300, 6789 and 6800-7568 from this node to all monitor and OSD addresses; volumes can be created while only the OSDs are blocked. For an external cluster check that the nodes have a route to its public network. Look for OSDs that are down as well.
   look: ['Pods {ns} app=rook-ceph-osd']
-  run: ['# if firewalld closes them: firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload  # on each host of Ceph, if it is on the host network']
+  run:
+  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them'}
   seen: 'rbd: sysfs write failed rbd: map failed: (110) Connection timed out'
   source: https://github.com/rook/rook/issues/12759
 - says: 'rbd: map failed: (108) Cannot send after transport endpoint shutdown'
@@ -488,11 +500,11 @@ messages:
   cure: 'If the node is healthy and rebooted since the fence, delete its NetworkFence or take the out-of-service taint away, then remove its address with "ceph osd blocklist rm". Reboot the node first if it still has images mapped from before.'
   look: ['Node spec.taints.*.key']
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'
-  - '# if the node is healthy and was rebooted since the fence: kubectl taint nodes {node} node.kubernetes.io/out-of-service-'
-  - '# then, if it has a NetworkFence: kubectl delete networkfences.csiaddons.openshift.io <name>'
-  - '# then, if its address is still listed: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist rm <address>'
-  - '# or if it is listed as a range: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist range rm <cidr>'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
+  - {changes: 'kubectl taint nodes {node} node.kubernetes.io/out-of-service-', if: 'if the node is healthy and was rebooted since the fence'}
+  - {changes: 'kubectl delete networkfences.csiaddons.openshift.io <name>', if: 'then, if it has a NetworkFence'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist rm <address>', if: 'then, if its address is still listed'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist range rm <cidr>', if: 'or if it is listed as a range'}
   seen: 'rbd: sysfs write failed rbd: map failed: (108) Cannot send after transport endpoint shutdown'
   source: https://github.com/red-hat-storage/ocs-ci/issues/13690
 - says: 'rbd: map failed: (2) No such file or directory'
@@ -500,25 +512,25 @@ messages:
   cure: Load the module on the node ("modprobe rbd") if "rbd info" shows the image. If the image does not exist, find out who deleted it; a new claim will not bring the data back.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - '# to see whether the image exists: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd info {pool}/<image>'
-  - '# if it does: modprobe rbd  # on {node}'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd info {pool}/<image>', if: 'to see whether the image exists'}
+  - {changes: 'modprobe rbd', on: '{node}', if: 'if it does'}
   seen: 'rbd: sysfs write failed rbd: map failed: (2) No such file or directory'
   source: https://github.com/rancher-archives/rke/issues/362
 - says: 'rbd: map failed: (1) Operation not permitted'
   means: Ceph refuses the user of the node plugin for this pool
   cure: Give the user behind --id in the message mon "profile rbd" and osd "profile rbd" for this pool (with erasure coding also for the data pool) by "ceph auth caps". If the external cluster script made its key with limited pools, run it again with this pool.
   run:
-  - '# for the rights of the user of the node plugin: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>'
-  - '# if it lacks them, repeating the other rights that it has: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd'''
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the rights of the user of the node plugin'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'if it lacks them, repeating the other rights that it has'}
   seen: 'rbd: sysfs write failed rbd: map failed: (1) Operation not permitted'
   source: https://github.com/rook/rook/issues/12991
 - says: 'rbd: unmap failed: (16) Device or resource busy'
   means: 'something on the node still holds the device: a leftover mount, another container with host mounts, or LVM'
   cure: Restart the container that keeps the mount, often a monitoring agent that mounts / without HostToContainer; "grep rbd /proc/*/mountinfo" on the node shows it. If LVM took the device, exclude /dev/rbd* in lvm.conf. A drain and reboot of the node also frees it.
   run:
-  - 'grep /dev/rbd /proc/*/mountinfo  # on {node}'
-  - '# for the pod whose container keeps the mount: kubectl -n <namespace> delete pod <pod>'
-  - '# if nothing else frees it, before the reboot: kubectl drain {node} --ignore-daemonsets'
+  - {reads: 'grep /dev/rbd /proc/*/mountinfo', on: '{node}'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod whose container keeps the mount'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if nothing else frees it, before the reboot'}
   seen: 'rbd: sysfs write failed rbd: unmap failed: (16) Device or resource busy'
   source: https://github.com/rook/rook/issues/7787
 - says: 'Module rbd not found in directory'
@@ -526,8 +538,8 @@ messages:
   cure: 'Install the package with the extra modules of your kernel (linux-modules-extra on Ubuntu and many ARM boards), or another kernel; then restart the node plugin pod. Without the module use only CephFS. On NixOS and in k3d the modules lie elsewhere: mount their folder into the plugin as volume lib-modules (NixOS: /run/current-system/kernel-modules/lib/modules, and /nix).'
   look: ['Node status.nodeInfo.kernelVersion', 'Node status.nodeInfo.osImage']
   run:
-  - '# on Ubuntu: apt-get install linux-modules-extra-$(uname -r)  # on {node}'
-  - '# then: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)'''
+  - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'then'}
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/5.15.0-1060-kvm'
   source: https://github.com/rook/rook/issues/1985
 - says: 'Module rbd not found in'
@@ -536,8 +548,8 @@ messages:
   means: 'NixOS keeps its kernel modules in another folder than the one that the CSI plugin sees'
   cure: 'Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart by themselves.'
   run:
-  - '# up to Rook 1.19, for CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# from Rook 1.20, for nodePlugin.volumes: kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com'
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.volumes'}
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/5.15.0-1060-kvm'
   source: 'https://github.com/rook/rook/blob/master/Documentation/Getting-Started/Prerequisites/prerequisites.md'
 - says: could not insert 'ceph'
@@ -545,8 +557,8 @@ messages:
   means: the container cannot load the kernel module ceph on this node; its modprobe is often older than the modules of the node
   cure: Load the module on the node itself with "modprobe ceph", and write ceph into /etc/modules-load.d/ceph.conf, so that it is loaded at every boot. Then delete the node plugin pod. If modprobe fails there too, reinstall the package linux-modules of the running kernel, or sign the module for Secure Boot.
   run:
-  - 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf  # on {node}'
-  - '# when the module is loaded: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)'''
+  - {changes: 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf', on: '{node}'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'when the module is loaded'}
   seen: 'modprobe failed (an error (exit status 1) occurred while running modprobe args: [ceph]): "modprobe: ERROR: could not insert ''ceph'': Exec format error\n"'
   source: https://github.com/canonical/microk8s/issues/4362
 - says: could not insert 'rbd'
@@ -554,8 +566,8 @@ messages:
   means: the container cannot load the kernel module rbd on this node; its modprobe is often older than the modules of the node
   cure: Load the module on the node itself with "modprobe rbd", and write rbd into /etc/modules-load.d/ceph.conf, so that it is loaded at every boot. Then delete the node plugin pod. If modprobe fails there too, reinstall the package linux-modules of the running kernel, or sign the module for Secure Boot.
   run:
-  - 'modprobe rbd && echo rbd >> /etc/modules-load.d/ceph.conf  # on {node}'
-  - '# when the module is loaded: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)'''
+  - {changes: 'modprobe rbd && echo rbd >> /etc/modules-load.d/ceph.conf', on: '{node}'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'when the module is loaded'}
   seen: 'modprobe failed (an error (exit status 1) occurred while running modprobe args: [rbd]): "modprobe: ERROR: could not insert ''rbd'': Exec format error\n"'
   source: https://github.com/canonical/microk8s/issues/4362
 - says: 'Module ceph not found in directory'
@@ -563,10 +575,10 @@ messages:
   cure: 'Install the package with the extra modules of your kernel (linux-modules-extra on Ubuntu), or another kernel; then restart the node plugin pod. Until then set cephFsClientType of the CephFS Driver to autodetect (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "false"). On NixOS and in k3d the modules lie elsewhere: mount their folder into the plugin as volume lib-modules (NixOS: /run/current-system/kernel-modules/lib/modules, and /nix).'
   look: ['Node status.nodeInfo.kernelVersion', 'Node status.nodeInfo.osImage']
   run:
-  - '# on Ubuntu: apt-get install linux-modules-extra-$(uname -r)  # on {node}'
-  - '# then: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)'''
-  - '# until the module is there, up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"false"}}'''
-  - '# until the module is there, from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"autodetect"}}'''
+  - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"false"}}''', if: 'until the module is there, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"autodetect"}}''', if: 'until the module is there, from Rook 1.20'}
   seen: 'modprobe: FATAL: Module ceph not found in directory /lib/modules/5.15.0-1060-kvm'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/mounter/kernel.go
 - says: 'Module ceph not found in'
@@ -575,8 +587,8 @@ messages:
   means: 'NixOS keeps its kernel modules in another folder than the one that the CSI plugin sees'
   cure: 'Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart by themselves.'
   run:
-  - '# up to Rook 1.19, for CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# from Rook 1.20, for nodePlugin.volumes: kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com'
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.volumes'}
   seen: 'modprobe: FATAL: Module ceph not found in directory /lib/modules/5.15.0-1060-kvm'
   source: 'https://github.com/rook/rook/blob/master/Documentation/Getting-Started/Prerequisites/prerequisites.md'
 - says: 'running modprobe args: [ceph]'
@@ -585,15 +597,16 @@ messages:
   means: 'NixOS keeps its kernel modules in another folder than the one that the CSI plugin sees'
   cure: 'Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart by themselves.'
   run:
-  - '# up to Rook 1.19, for CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# from Rook 1.20, for nodePlugin.volumes: kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com'
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.volumes'}
   seen: 'rpc error: code = Internal desc = an error (exit status 1) occurred while running modprobe args: [ceph]'
   source: 'https://github.com/rook/rook/blob/master/Documentation/Getting-Started/Prerequisites/prerequisites.md'
 - says: 'no ceph mounters found on system'
   means: the node has neither the ceph kernel module nor ceph-fuse
   cure: Install a kernel with the ceph module on the node and restart the CephFS node plugin pod.
   look: ['Node status.nodeInfo.kernelVersion']
-  run: ['# when the node has the module: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'when the node has the module'}
   seen: 'no ceph mounters found on system'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/mounter/volumemounter.go
 - says: 'does not support required features'
@@ -608,16 +621,17 @@ messages:
   cure: 'Give the user of the node plugin mon "profile rbd"; plain "allow r" is not enough. Until then remove the old lock with "rbd lock rm" after making sure that its owner is dead.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - '# for the rights of the user of the node plugin: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>'
-  - '# repeating the other rights that it has: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd'''
-  - '# until then, to see who owns the lock: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock ls {pool}/<image>'
-  - '# if that owner is dead for certain: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock rm {pool}/<image> ''<lock id>'' <locker>'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the rights of the user of the node plugin'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'repeating the other rights that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock ls {pool}/<image>', if: 'until then, to see who owns the lock'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock rm {pool}/<image> ''<lock id>'' <locker>', if: 'if that owner is dead for certain'}
   seen: 'rbd: rbd0: failed to blocklist client3363889: -13'
   source: https://github.com/ceph/ceph-csi/issues/5150
 - says: 'does not exist and no size was specified'
   means: the device was mapped, but its file in /dev is not in the plugin pod
   cure: Restart the node plugin pod on this node; it must mount /dev of the host. If the node itself runs in a container (kind, Docker), use a virtual machine.
-  run: ['# unless rbd-nbd is in use on {node}: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'unless rbd-nbd is in use on {node}'}
   seen: 'failed to run mkfs error: exit status 1, output: mke2fs 1.45.6 The file /dev/rbd2 does not exist and no size was specified.'
   source: https://github.com/ceph/ceph-csi/issues/4050
 
@@ -649,8 +663,8 @@ messages:
   cure: 'Recreate the StorageClass with both features, for example imageFeatures: layering,exclusive-lock,object-map,fast-diff.'
   look: ['StorageClass/{storageclass} parameters.imageFeatures']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with {other} added to imageFeatures: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with {other} added to imageFeatures'}
   seen: 'rpc error: code = InvalidArgument desc = feature fast-diff requires object-map to be set'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - says: 'desc = invalid feature'
@@ -658,8 +672,8 @@ messages:
   cure: Recreate the StorageClass. Allowed are layering, exclusive-lock, object-map, fast-diff, deep-flatten and journaling, with commas and no blanks.
   look: ['StorageClass/{storageclass} parameters.imageFeatures']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with imageFeatures corrected in the file: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with imageFeatures corrected in the file'}
   seen: 'rpc error: code = InvalidArgument desc = invalid feature  exclusive-lock'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 
@@ -667,7 +681,8 @@ messages:
 - says: 'snapshots count {count} on image: {image} reached configured hard limit'
   means: 'the image has {count} snapshots, more than ceph-csi allows'
   cure: 'Delete VolumeSnapshots that are no longer needed, and look whether their RBD snapshots go as well. ceph-csi flattens clones in the background to free the rest; wait for the tasks of "ceph rbd task list".'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'}
   seen: 'snapshots count 452 on image: replicapool/csi-vol-1 reached configured hard limit 450'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - says: 'flatten is in progress for image {image}'
@@ -675,22 +690,24 @@ messages:
   means: a clone is being made independent of its parent before it can be used
   cure: 'Wait; the request is repeated until the copy is done. If "ceph rbd task list" shows no progress, look at the active mgr, whose module rbd_support does the work, and restart it.'
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'
-  - '# if the task does not move on: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'if the task does not move on'}
   seen: 'rpc error: code = Aborted desc = flatten in progress: flatten is in progress for image csi-vol-1'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - says: 'clone from snapshot is pending'
   means: CephFS copies the files of the snapshot and has not come to this clone yet
   cure: 'Wait: a clone of CephFS is a full copy. The claim binds by itself. Look at the progress with "ceph fs clone status"; only four clones run at once by default (mgr/volumes/max_concurrent_clones).'
   look: ['Setting mgr/volumes/max_concurrent_clones']
-  run: ['# for the progress: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone status {filesystem} <subvolume> --group_name csi']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone status {filesystem} <subvolume> --group_name csi', if: 'for the progress'}
   seen: 'rpc error: code = Aborted desc = clone from snapshot is pending'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/errors/errors.go
 - says: 'clone from snapshot is already in progress'
   means: CephFS is still copying the files of the snapshot
   cure: 'Wait: a clone of CephFS is a full copy, Ceph makes four at a time (max_concurrent_clones), and the claim binds by itself. If none ends for hours, too many were asked for at once: cancel some (ceph fs clone cancel), and clone fewer at a time; Ceph 18.2.4 and later refuse what is too much. For read-only use set backingSnapshot: "true" in the StorageClass, which needs no copy.'
   look: ['Setting mgr/volumes/max_concurrent_clones']
-  run: ['# if none ends for hours, for each clone that can wait: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone cancel {filesystem} <subvolume> --group_name csi']
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone cancel {filesystem} <subvolume> --group_name csi', if: 'if none ends for hours, for each clone that can wait'}
   seen: 'rpc error: code = Aborted desc = clone from snapshot is already in progress'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/errors/errors.go
 - says: 'snapshot {id} has pending clones'
@@ -715,8 +732,8 @@ messages:
   means: 'VolumeSnapshot {name} has no content yet, so no volume can be made from it'
   cure: 'Install the snapshot-controller of external-snapshotter, which Rook does not bring, and set snapshotPolicy: volumeSnapshot of the Driver. If the VolumeSnapshot has an error in its status, repair what that names, mostly the VolumeSnapshotClass.'
   run:
-  - '# if no snapshot-controller is installed, in the release of the image csi-snapshotter: kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>'''
-  - '# from Rook 1.20, if the snapshotPolicy is none: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"snapshotPolicy":"volumeSnapshot"}}'''
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'if no snapshot-controller is installed, in the release of the image csi-snapshotter'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"snapshotPolicy":"volumeSnapshot"}}''', if: 'from Rook 1.20, if the snapshotPolicy is none'}
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name snap-1: snapshot snap-1 not bound'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'is not handled by CSI driver of StorageClass'
@@ -737,7 +754,8 @@ messages:
   means: no VolumeSnapshotClass for this driver is marked as default
   cure: 'Name a class in spec.volumeSnapshotClassName, or annotate one with snapshot.storage.kubernetes.io/is-default-class: "true". Its driver must be the provisioner of the StorageClass.'
   look: ['StorageClass/{storageclass} provisioner']
-  run: ['# for the class of this driver: kubectl annotate volumesnapshotclass <class> --overwrite snapshot.storage.kubernetes.io/is-default-class=true']
+  run:
+  - {changes: 'kubectl annotate volumesnapshotclass <class> --overwrite snapshot.storage.kubernetes.io/is-default-class=true', if: 'for the class of this driver'}
   seen: 'failed to get input parameters to create snapshot snap-1: "cannot find default snapshot class"'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'cannot snapshot a snapshot-backed volume'
@@ -769,7 +787,8 @@ messages:
   look:
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/node-stage-secret-name'
   - 'StorageClass/{storageclass} parameters.encryptionKMSID'
-  run: ['# for each of the two secrets, with the very passphrase of the volumes that exist: kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'for each of the two secrets, with the very passphrase of the volumes that exist'}
   seen: 'rpc error: code = InvalidArgument desc = invalid encryption kms configuration: missing encryption passphrase in secrets'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/secretskms.go
 - says: 'can not encrypt rbdImage {image} that already has file system: {fs}'
@@ -781,7 +800,8 @@ messages:
 - says: 'could not find KMS provider "{name}"'
   means: 'the key store configuration names a type {name} that ceph-csi does not know'
   cure: 'Correct KMS_PROVIDER or encryptionKMSType in the key store ConfigMap: vault, vaulttokens, vaulttenantsa, metadata, kmip, aws-metadata, aws-sts-metadata, azure-kv, ibmkeyprotect.'
-  run: ['kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config']
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'invalid encryption kms configuration: could not find KMS provider "vaults"'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - says: 'could not get KMS configuration for "{id}"'
@@ -789,30 +809,32 @@ messages:
   cure: Add an entry {id} to ConfigMap rook-ceph-csi-kms-config, or recreate the StorageClass with an ID that exists. Volumes that exist need the very store they were made with.
   look: ['StorageClass/{storageclass} parameters.encryptionKMSID']
   run:
-  - '# to add the entry {id}: kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# or with an encryptionKMSID that exists: kubectl replace --force -f {storageclass}.yaml'
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'to add the entry {id}'}
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'or with an encryptionKMSID that exists'}
   seen: 'could not get KMS configuration for "vault-1" (have [kms-2])'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - says: 'configmap "rook-ceph-csi-kms-config" not found'
   means: encryption is turned on for the CSI driver, but its ConfigMap with the key stores is missing
   cure: 'Create ConfigMap rook-ceph-csi-kms-config in the namespace of the operator, even with an empty config.json "{}". If no volume is encrypted, turn encryption off instead (spec.encryption of the Driver; Rook 1.19 and earlier: CSI_ENABLE_ENCRYPTION "false").'
   run:
-  - 'kubectl -n {operator_ns} create configmap rook-ceph-csi-kms-config --from-literal=config.json=''{}'''
-  - '# instead, if no volume is encrypted, up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_ENCRYPTION":"false"}}'''
-  - '# instead, if no volume is encrypted, from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"encryption":null}}'''
+  - {changes: 'kubectl -n {operator_ns} create configmap rook-ceph-csi-kms-config --from-literal=config.json=''{}'''}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_ENCRYPTION":"false"}}''', if: 'instead, if no volume is encrypted, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"encryption":null}}''', if: 'instead, if no volume is encrypted, from Rook 1.20'}
   seen: 'MountVolume.SetUp failed for volume "rook-ceph-csi-kms-config" : configmap "rook-ceph-csi-kms-config" not found'
   source: https://github.com/rook/rook/issues/11454
 - says: 'request to vault failed'
   means: the key store Vault refused or did not answer the request for the key of a volume
   cure: Unseal Vault if the words after it say "sealed"; "permission denied" means that its policy or role lacks this path; a certificate error a wrong VAULT_CACERT. The volumes mount by themselves afterwards.
-  run: ['# if Vault is sealed, once for each key share: vault operator unseal']
+  run:
+  - {changes: 'vault operator unseal', if: 'if Vault is sealed, once for each key share'}
   seen: 'saving passphrase at rook/csi-vol-1 request to vault failed: Error making API request. Code: 503. Errors: * Vault is sealed'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault.go
 - says: 'failed connecting to Vault'
   means: the key store Vault cannot be reached from the CSI pod
   cure: 'Correct vaultAddress (VAULT_ADDR) in the key store ConfigMap and look whether Vault runs. Node plugins use the host network: give an address that hosts can resolve and reach.'
-  run: ['kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config']
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'failed connecting to Vault: dial tcp: lookup vault.vault.svc on 192.0.2.53:53: no such host'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault.go
 
@@ -821,17 +843,18 @@ messages:
   means: no MDS of the file system is active, or the mount uses a protocol that does not fit the monitor port
   cure: 'Bring the rook-ceph-mds pods back to Ready. If "ceph fs status" shows an active MDS, correct spec.csi.cephfs.kernelMountOptions of the CephCluster: port 3300 needs ms_mode=prefer-crc (or secure), port 6789 must have no ms_mode.'
   look: ['Pods {ns} app=rook-ceph-mds', 'CephCluster spec.csi.cephfs.kernelMountOptions']
-  run: ['# if an MDS is active, the monitors have port 3300, and no other options are set: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''']
+  run:
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''', if: 'if an MDS is active, the monitors have port 3300, and no other options are set'}
   seen: 'mount error: no mds (Metadata Server) is up. The cluster might be laggy, or you may not be authorized'
   source: https://github.com/rook/rook/issues/15223
 - says: 'mount error 13 = Permission denied'
   means: 'Ceph refuses the CephFS user of the node plugin: wrong key, or no rights on this path or file system'
   cure: Restart rook-ceph-operator, which repairs its own CSI users. Give a user of your own (name= in the message) mds "allow rw", osd "allow rw tag cephfs *=*" and mon "allow r". After a restore or an import put its key into the secret again.
   run:
-  - '# if the user is one of Rook''s: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# for the key and the rights of a user of your own: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>'
-  - '# if it lacks rights, repeating the others that it has: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''allow r'' mgr ''allow rw'' mds ''allow rw'' osd ''allow rw tag cephfs *=*'''
-  - '# after a restore or an import: kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userKey":"<key>"}}'''
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the user is one of Rook''s'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the key and the rights of a user of your own'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''allow r'' mgr ''allow rw'' mds ''allow rw'' osd ''allow rw tag cephfs *=*''', if: 'if it lacks rights, repeating the others that it has'}
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userKey":"<key>"}}''', if: 'after a restore or an import'}
   seen: 'mount error 13 = Permission denied'
   source: https://github.com/ceph/ceph-csi/issues/4086
 - says: 'mount error 13 ='
@@ -841,9 +864,9 @@ messages:
   means: 'the external Ceph cluster refuses the CephFS user of the node plugin: its key or its rights were changed there'
   cure: 'Run create-external-cluster-resources.py on the external cluster again and import its output, which writes the CSI secrets anew. The mount is repeated by itself.'
   run:
-  - '# on the provider, with the flags of the first import: python3 create-external-cluster-resources.py --rbd-data-pool-name <pool> --cephfs-filesystem-name <filesystem> --namespace {ns} --format bash'
-  - '# here, after pasting what that prints: . import-external-cluster.sh'
-  - '# if the import says that the secret exists, and leaves it: kubectl -n {ns} patch secret <name> --type merge -p ''{"stringData":{"userKey":"<key>"}}'''
+  - {changes: 'python3 create-external-cluster-resources.py --rbd-data-pool-name <pool> --cephfs-filesystem-name <filesystem> --namespace {ns} --format bash', on: 'external-ceph', if: 'with the flags of the first import'}
+  - {changes: '. import-external-cluster.sh', if: 'here, after pasting what that prints'}
+  - {changes: 'kubectl -n {ns} patch secret <name> --type merge -p ''{"stringData":{"userKey":"<key>"}}''', if: 'if the import says that the secret exists, and leaves it'}
   seen: 'mount error 13 = Permission denied'
   source: 'https://github.com/ceph/ceph-csi/issues/4086'
 - says: 'mount error 110 = Connection timed out'
@@ -851,8 +874,8 @@ messages:
   cure: 'Open ports 3300, 6789 and 6800-7568 from this node to monitors, MDS and OSDs, and look whether they run. If the message has port 3300 without ms_mode, set spec.csi.cephfs.kernelMountOptions: ms_mode=prefer-crc.'
   look: ['Pods {ns} app=rook-ceph-mds', 'CephCluster spec.csi.cephfs.kernelMountOptions']
   run:
-  - '# if firewalld closes them: firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload  # on each host of Ceph, if it is on the host network'
-  - '# if the message has port 3300 without ms_mode, and no other options are set: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}'''
+  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''', if: 'if the message has port 3300 without ms_mode, and no other options are set'}
   seen: 'mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/issues/11521
 - says: 'mount error 110 ='
@@ -867,8 +890,8 @@ messages:
   cure: Remove the wrong option from mountOptions of the StorageClass; volumes that exist keep it in spec.mountOptions of the PersistentVolume. For ms_mode install kernel 5.11 or later.
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.mountOptions']
   run:
-  - '# if an option is wrong, for this volume: kubectl edit pv {pv}'
-  - '# and for new volumes: kubectl edit storageclass {storageclass}'
+  - {changes: 'kubectl edit pv {pv}', if: 'if an option is wrong, for this volume'}
+  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for new volumes'}
   seen: 'mount error 22 = Invalid argument'
   source: https://github.com/ceph/ceph-csi/issues/4213
 - says: 'mount error 16 = Device or resource busy'
@@ -876,9 +899,9 @@ messages:
   cure: Remove fsc from mountOptions, or from the mount that the host itself has; the file cache allows one per file system.
   look: ['PersistentVolume/{pv} spec.mountOptions']
   run:
-  - '# to take fsc out for this volume: kubectl edit pv {pv}'
-  - '# and for new volumes: kubectl edit storageclass {storageclass}'
-  - 'findmnt -t ceph -O fsc  # on {node}'
+  - {changes: 'kubectl edit pv {pv}', if: 'to take fsc out for this volume'}
+  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for new volumes'}
+  - {reads: 'findmnt -t ceph -O fsc', on: '{node}'}
   seen: 'mount error 16 = Device or resource busy'
   source: https://github.com/ceph/ceph-csi/issues/5047
 - says: 'mount error 2 = No such file or directory'
@@ -888,8 +911,8 @@ messages:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.rootPath'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.fsName'
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls'
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume ls {filesystem} --group_name csi'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume ls {filesystem} --group_name csi'}
   seen: 'mount error 2 = No such file or directory'
   source: https://github.com/rook/rook/issues/2800
 - says: 'subvolume group ''{group}'' does not exist'
@@ -901,8 +924,8 @@ messages:
   means: the directory /volumes/csi was itself marked as a subvolume, so no volume can be made below it
   cure: 'Mount the file system and clear the mark with "setfattr -n ceph.dir.subvolume -v 0 /volumes/csi"; then restart the CephFS provisioner.'
   run:
-  - '# where the root of the file system is mounted: setfattr -n ceph.dir.subvolume -v 0 <mount point>/volumes/csi'
-  - '# then: kubectl -n {operator_ns} delete pod -l ''app in (csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)'''
+  - {changes: 'setfattr -n ceph.dir.subvolume -v 0 <mount point>/volumes/csi', on: 'a host that mounts the filesystem', if: 'where the root of the file system is mounted'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then'}
   seen: 'rpc error: code = Internal desc = rados: ret=-22, Invalid argument: "invalid value specified for ceph.dir.subvolume"'
   source: https://github.com/ceph/ceph-csi/issues/1939
 - says: 'transport endpoint is not connected'
@@ -910,9 +933,9 @@ messages:
   means: the ceph-fuse process of the volume died, mostly because the node plugin pod was restarted
   cure: 'Delete the application pods that use the volume on this node; they mount it again. Use the kernel client to avoid it: cephFsClientType kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true").'
   run:
-  - '# for each pod on {node} that uses the volume: kubectl -n {claim_ns} delete pod <pod>'
-  - '# to avoid it, up to Rook 1.19 (the node plugins restart, which ends other mounts of ceph-fuse): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}'''
-  - '# the same from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}'''
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'for each pod on {node} that uses the volume'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'to avoid it, up to Rook 1.19 (the node plugins restart, which ends other mounts of ceph-fuse)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}''', if: 'the same from Rook 1.20'}
   seen: 'stat /var/lib/kubelet/pods/1111/volumes/kubernetes.io~csi/pvc-1/mount: transport endpoint is not connected'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/docs/ceph-mount-corruption.md
 
@@ -923,8 +946,8 @@ messages:
   cure: Raise the memory limit of its container manager, also in the chart or manifest that installs it. Drivers that run go on meanwhile.
   look: ['Deployment/ceph-csi-controller-manager spec.template.spec.containers.*.resources.limits.memory']
   run:
-  - '# if the limit is lower than that: kubectl -n {operator_ns} set resources deployment ceph-csi-controller-manager -c manager --limits=memory=512Mi'
-  - '# otherwise: kubectl -n {operator_ns} set resources deployment ceph-csi-controller-manager -c manager --limits=memory=<more>'
+  - {disrupts: 'kubectl -n {operator_ns} set resources deployment ceph-csi-controller-manager -c manager --limits=memory=512Mi', if: 'if the limit is lower than that'}
+  - {disrupts: 'kubectl -n {operator_ns} set resources deployment ceph-csi-controller-manager -c manager --limits=memory=<more>', if: 'otherwise'}
   seen: 'manager terminated: OOMKilled (exit code 137)'
   source: https://github.com/rook/rook/issues/16962
 - says: 'OOMKilled'
@@ -932,24 +955,25 @@ messages:
   means: the memory limit of this CSI container is too small for the number of volumes
   cure: 'Raise the limit: resources of controllerPlugin or nodePlugin in the Driver, container plugin; in Rook 1.19 and earlier CSI_CEPHFS_PROVISIONER_RESOURCE, CSI_RBD_PROVISIONER_RESOURCE and the keys ending in PLUGIN_RESOURCE of ConfigMap rook-ceph-operator-config. The pods restart by themselves.'
   run:
-  - '# up to Rook 1.19, for the keys that end in _RESOURCE: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# from Rook 1.20, for a controller pod: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"controllerPlugin":{"resources":{"plugin":{"limits":{"memory":"<size>"}}}}}}'''
-  - '# from Rook 1.20, for a node plugin: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"nodePlugin":{"resources":{"plugin":{"limits":{"memory":"<size>"}}}}}}'''
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for the keys that end in _RESOURCE'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"controllerPlugin":{"resources":{"plugin":{"limits":{"memory":"<size>"}}}}}}''', if: 'from Rook 1.20, for a controller pod'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"nodePlugin":{"resources":{"plugin":{"limits":{"memory":"<size>"}}}}}}''', if: 'from Rook 1.20, for a node plugin'}
   seen: 'csi-cephfsplugin terminated: OOMKilled (exit code 137)'
   source: https://github.com/rook/rook/issues/16962
 - says: 'Desired name already in use by a different CSI Driver'
   means: a CSIDriver of this name exists already and belongs to another installation, such as the ceph-csi Helm chart
   cure: Remove the other installation if nothing uses it. Otherwise give this Driver a name with a prefix, <namespace>.rbd.csi.ceph.com, and use that as provisioner of its StorageClasses. Delete a leftover CSIDriver only when no such driver runs; the operator recreates it.
-  run: ['# only if it is left over and no such driver runs: kubectl delete csidriver <name>']
+  run:
+  - {changes: 'kubectl delete csidriver <name>', if: 'only if it is left over and no such driver runs'}
   seen: 'Desired name already in use by a different CSI Driver {"controller": "driver", "Driver": {"name":"cephfs.csi.ceph.com"}}'
   source: https://github.com/ceph/ceph-csi-operator/issues/599
 - says: 'error looking up service account {where}/{account}: serviceaccount'
   means: 'ServiceAccount {account}, which the pods need, does not exist in namespace {where}'
   cure: 'For names with ctrlplugin-sa or nodeplugin-sa install the Helm chart ceph-csi-drivers with Rook''s values (Rook 1.20), or apply csi-operator.yaml. For names with rook-csi- or rook-ceph- apply common.yaml of your release or upgrade the chart rook-ceph or rook-ceph-cluster. The pods follow by themselves.'
   run:
-  - '# without Helm, in the namespace rook-ceph, for rook-csi- and rook-ceph-: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml'
-  - '# the same for ctrlplugin-sa and nodeplugin-sa: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph, for rook-csi- and rook-ceph-'}
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same for ctrlplugin-sa and nodeplugin-sa'}
+  - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
   seen: 'Error creating: pods "rook-ceph.rbd.csi.ceph.com-ctrlplugin-6ffb4b774-" is forbidden: error looking up service account rook-ceph/ceph-csi-rbd-ctrlplugin-sa: serviceaccount "ceph-csi-rbd-ctrlplugin-sa" not found'
   source: https://github.com/rook/rook/issues/17644
 - says: no matches for csiaddons.openshift.io/
@@ -957,9 +981,9 @@ messages:
   cure: 'Set deployCsiAddons: false in the Driver resources (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "false" in ConfigMap rook-ceph-operator-config). If you want fencing or mirroring, install the CRDs and the controller of kubernetes-csi-addons instead. Volumes work meanwhile.'
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS']
   run:
-  - '# up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}'''
-  - '# from Rook 1.20, for each Driver: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":false}}'''
-  - '# and if the OperatorConfig switches it on: kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"deployCsiAddons":false}}}'''
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":false}}''', if: 'from Rook 1.20, for each Driver'}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"deployCsiAddons":false}}}''', if: 'and if the OperatorConfig switches it on'}
   seen: 'failed to create/update csiaddonsnode object: unable to retrieve the complete list of server APIs: csiaddons.openshift.io/v1alpha1: no matches for csiaddons.openshift.io/v1alpha1, Resource='
   source: https://github.com/rook/rook/issues/17662
 - says: 'no matches for csiaddons.openshift.io/v1alpha1'
@@ -968,7 +992,8 @@ messages:
   lasts: true
   means: 'the CSI drivers run with the container csi-addons, but the CRDs of CSI-Addons are not installed'
   cure: 'Set CSI_ENABLE_CSIADDONS to "false" in ConfigMap rook-ceph-operator-config; it can be switched on again when these CRDs are installed. Volumes work meanwhile.'
-  run: ['# unless ceph-fuse or rbd-nbd is in use (the node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS = false']
   seen: 'failed to create/update csiaddonsnode object: unable to retrieve the complete list of server APIs: csiaddons.openshift.io/v1alpha1: no matches for csiaddons.openshift.io/v1alpha1, Resource='
   source: 'https://github.com/rook/rook/issues/17662'
@@ -976,28 +1001,30 @@ messages:
   means: the definitions (CRDs) of the CSI operator are missing or older than Rook expects
   cure: 'Apply csi-operator.yaml of your Rook release, or let the Helm chart rook-ceph install them (csi.installCsiOperator: true); then restart rook-ceph-operator.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# when the CRDs are there: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the CRDs are there'}
   seen: 'no matches for kind "ClientProfile" in version "csi.ceph.io/v1"'
   source: https://github.com/rook/rook/issues/18094
 - says: 'Failed loading CephConnection'
   means: the ClientProfile names a CephConnection that does not exist
   cure: Restart rook-ceph-operator, which writes the CephConnection of each CephCluster once its monitors have quorum. For a ClientProfile of your own correct spec.cephConnectionRef.name.
   run:
-  - 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# for a ClientProfile of your own: kubectl -n {operator_ns} patch clientprofiles.csi.ceph.io <name> --type merge -p ''{"spec":{"cephConnectionRef":{"name":"<connection>"}}}'''
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
+  - {changes: 'kubectl -n {operator_ns} patch clientprofiles.csi.ceph.io <name> --type merge -p ''{"spec":{"cephConnectionRef":{"name":"<connection>"}}}''', if: 'for a ClientProfile of your own'}
   seen: 'Failed loading CephConnection {"controller": "clientprofile"}'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
 - says: 'image set config map'
   means: the ConfigMap with the CSI images, named by OperatorConfig or Driver, does not exist
   cure: 'Create ConfigMap rook-csi-operator-image-set-configmap: it is in operator.yaml of Rook 1.20, the chart rook-ceph makes it too. Or remove imageSet from the OperatorConfig to use the default images.'
-  run: ['# to use the default images instead: kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"imageSet":null}}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"imageSet":null}}}''', if: 'to use the default images instead'}
   seen: 'Unable to load operator config specified image set config map'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/driver_controller.go
 - says: 'deletion blocked by referencing ClientProfileReplication CRs'
   means: a ClientProfileReplication still names the ClientProfile
   cure: Delete the ClientProfileReplication objects first; the ClientProfile then goes by itself.
-  run: ['# for each one that names this ClientProfile: kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io <name>']
+  run:
+  - {changes: 'kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io <name>', if: 'for each one that names this ClientProfile'}
   seen: 'deletion blocked by referencing ClientProfileReplication CRs'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
 - says: 'ConfigMap "{map}" in namespace "{where}" exists and cannot be imported into the current release'
@@ -1005,8 +1032,8 @@ messages:
   means: 'ConfigMap {map} was made by the operator before the upgrade and does not belong to Helm'
   cure: Upgrade to the newest 1.19 release first, which marks these objects for Helm. Or save ConfigMap {map}, delete it, and run the Helm upgrade again, which writes it again.
   run:
-  - 'kubectl -n {where} get configmap {map} -o yaml > {map}.yaml'
-  - '# unless you go by way of the newest 1.19, right before the Helm upgrade is run again: kubectl -n {where} delete configmap {map}'
+  - {reads: 'kubectl -n {where} get configmap {map} -o yaml > {map}.yaml'}
+  - {changes: 'kubectl -n {where} delete configmap {map}', if: 'unless you go by way of the newest 1.19, right before the Helm upgrade is run again'}
   seen: 'UPGRADE FAILED: ConfigMap "rook-csi-operator-image-set-configmap" in namespace "rook-ceph" exists and cannot be imported into the current release: invalid ownership metadata'
   source: https://github.com/rook/rook/issues/17696
 
@@ -1016,10 +1043,10 @@ messages:
   cure: 'Add the taint of this node to CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config (from Rook 1.20: tolerations in the Driver resource), or remove the taint, if no node plugin pod runs there. If one runs, delete it, so that it registers again.'
   look: ['Node spec.taints.*.key']
   run:
-  - '# if its node plugin runs there: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-{family}plugin,{prefix}.{family}.csi.ceph.com-nodeplugin)'''
-  - '# if none does, and the taint is not wanted: kubectl taint nodes {node} <key>-'
-  - '# if the taint is wanted, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# from Rook 1.20, for nodePlugin.tolerations: kubectl -n {operator_ns} edit drivers.csi.ceph.io {prefix}.{family}.csi.ceph.com'
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-{family}plugin,{prefix}.{family}.csi.ceph.com-nodeplugin)''', if: 'if its node plugin runs there'}
+  - {changes: 'kubectl taint nodes {node} <key>-', if: 'if none does, and the taint is not wanted'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if the taint is wanted, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {prefix}.{family}.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.tolerations'}
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/issues/8791
 - says: 'not found in the list of registered CSI drivers'
@@ -1028,10 +1055,10 @@ messages:
   cure: 'Add the taint of this node to CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config (from Rook 1.20: tolerations in the Driver resource), or remove the taint, if no node plugin pod runs there. If one runs, delete it, so that it registers again.'
   look: ['Node spec.taints.*.key']
   run:
-  - '# if its node plugin runs on {node}: kubectl -n {operator_ns} delete pod <node plugin pod>'
-  - '# if none does, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# from Rook 1.20, for nodePlugin.tolerations: kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>'
-  - '# or if the taint is not wanted: kubectl taint nodes {node} <key>-'
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if its node plugin runs on {node}'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if none does, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20, for nodePlugin.tolerations'}
+  - {changes: 'kubectl taint nodes {node} <key>-', if: 'or if the taint is not wanted'}
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/issues/8791
 - says: 'globalmount does not exist on node'
@@ -1039,8 +1066,8 @@ messages:
   cure: 'Set the kubelet directory: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config; in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. It is /var/snap/microk8s/common/var/lib/kubelet on MicroK8s, /var/lib/k0s/kubelet on k0s.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH']
   run:
-  - '# up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"<directory>"}}'''
-  - '# from Rook 1.20: kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"<directory>"}}}}'''
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"<directory>"}}''', if: 'up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"<directory>"}}}}''', if: 'from Rook 1.20'}
   seen: 'rpc error: code = InvalidArgument desc = staging path /var/snap/microk8s/common/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount does not exist on node'
   source: https://github.com/rook/rook/issues/9432
 - says: 'CSINode {node_name} does not contain driver {driver}'
@@ -1048,9 +1075,9 @@ messages:
   cure: 'Delete the node plugin pod on {node_name}, so that it registers again. If none runs there, add the missing toleration: CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config, from Rook 1.20 in the Driver resource.'
   look: ['Node/{node_name} spec.taints.*.key']
   run:
-  - '# if the node plugin of {driver} runs on {node_name}: kubectl -n {operator_ns} delete pod <node plugin pod>'
-  - '# if none does, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# from Rook 1.20, for nodePlugin.tolerations: kubectl -n {operator_ns} edit drivers.csi.ceph.io {driver}'
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if the node plugin of {driver} runs on {node_name}'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if none does, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {driver}', if: 'from Rook 1.20, for nodePlugin.tolerations'}
   seen: 'CSINode worker-1 does not contain driver rook-ceph.rbd.csi.ceph.com'
   source: https://github.com/kubernetes-csi/external-attacher/blob/master/pkg/controller/csi_handler.go
 - says: 'Lost connection to unix:///csi/csi-provisioner.sock'
@@ -1059,7 +1086,8 @@ messages:
   means: 'csi-provisioner 3.6.0 to 3.6.2 drops its idle connection to the driver after half an hour (a bug), or the driver container in the same pod ended'
   cure: 'If the driver container has not restarted, take csi-provisioner v3.6.3 or later: set ROOK_CSI_PROVISIONER_IMAGE in ConfigMap rook-ceph-operator-config, or upgrade Rook to 1.13.3 or later. Otherwise repair what ends csi-rbdplugin or csi-cephfsplugin.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_PROVISIONER_IMAGE']
-  run: ['# if csi-provisioner is 3.6.0 to 3.6.2 and the driver container has not restarted: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":"registry.k8s.io/sig-storage/csi-provisioner:v3.6.3"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":"registry.k8s.io/sig-storage/csi-provisioner:v3.6.3"}}''', if: 'if csi-provisioner is 3.6.0 to 3.6.2 and the driver container has not restarted'}
   seen: 'Lost connection to unix:///csi/csi-provisioner.sock.'
   source: https://github.com/rook/rook/issues/13475
 - says: 'Lost connection to unix:///csi/'
@@ -1072,7 +1100,8 @@ messages:
   means: the kubelet refused to register the driver; the next words say why
   cure: 'Repair what the error names: mostly a kubelet directory that does not fit, or a CSINode that the kubelet may not write. Then delete the node plugin pod.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH']
-  run: ['# when the cause is repaired: kubectl -n {operator_ns} delete pod <node plugin pod>']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'when the cause is repaired'}
   seen: '"Registration process failed with error, restarting registration container" err="plugin registration failed"'
   source: https://github.com/kubernetes-csi/node-driver-registrar/blob/master/cmd/csi-node-driver-registrar/main.go
 
@@ -1107,11 +1136,11 @@ messages:
   cure: 'Label the node with the keys in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS) and delete the node plugin pod there. Or turn topology off and restart the controller pods.'
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
-  - '# for each of these labels: kubectl label node {node} <label>=<value>'
-  - '# then: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)'''
-  - '# or without topology, up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}'''
-  - '# or without topology, from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}'''
-  - '# after topology was turned off: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)'''
+  - {changes: 'kubectl label node {node} <label>=<value>', if: 'for each of these labels'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'or without topology, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'or without topology, from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'after topology was turned off'}
   seen: 'error generating accessibility requirements: no topology key found on CSINode worker-1'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go
 - says: 'missing domain labels {labels} on node "{node_name}"'
@@ -1119,26 +1148,26 @@ messages:
   cure: 'Label node {node_name} with them and delete the node plugin pod there, or remove the labels from topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS).'
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
-  - '# for each of these labels: kubectl label node {node_name} <label>=<value>'
-  - '# then: kubectl -n {operator_ns} delete pod <node plugin pod>'
-  - '# or to take the labels out, up to Rook 1.19: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# or to take the labels out, from Rook 1.20: kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>'
+  - {changes: 'kubectl label node {node_name} <label>=<value>', if: 'for each of these labels'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'or to take the labels out, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'or to take the labels out, from Rook 1.20'}
   seen: 'missing domain labels [zone] on node "worker-1"'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/topology.go
 - says: 'none of the topology constrained pools matched requested topology'
   means: no pool in topologyConstrainedPools of the StorageClass lies in the zone of the pod
   cure: Recreate the StorageClass with a pool for this zone in topologyConstrainedPools, or let the pod run in a zone that has one.
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with a pool for this zone in topologyConstrainedPools: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with a pool for this zone in topologyConstrainedPools'}
   seen: 'none of the topology constrained pools matched requested topology constraints : pools ([]) requested topology ({})'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/topology.go
 - says: 'is still attached to node'
   means: the volume cannot be deleted while a node still has it attached
   cure: Delete the pod that uses it. If that node is gone for good, delete its VolumeAttachment after making sure that it no longer writes; the deletion is repeated by itself.
   run:
-  - '# for the pod that uses it: kubectl -n <namespace> delete pod <pod>'
-  - '# if that node is gone for good and writes no more: kubectl delete volumeattachment <name>'
+  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod that uses it'}
+  - {disrupts: 'kubectl delete volumeattachment <name>', if: 'if that node is gone for good and writes no more'}
   seen: 'persistentvolume pvc-1 is still attached to node worker-1'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'must have a status of Bound'
@@ -1151,7 +1180,8 @@ messages:
   means: the new claim changes the mode (Block or Filesystem) of the snapshot it is made from
   cure: 'Use the volumeMode of the source. If the change is wanted, set the annotation snapshot.storage.kubernetes.io/allow-volume-mode-change: "true" on the VolumeSnapshotContent.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeMode']
-  run: ['# if the change is wanted: kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/allow-volume-mode-change=true']
+  run:
+  - {changes: 'kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/allow-volume-mode-change=true', if: 'if the change is wanted'}
   seen: 'requested volume default/data modifies the mode of the source volume but does not have permission to do so.'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 
@@ -1161,8 +1191,8 @@ messages:
   cure: 'Set allowVolumeExpansion: true in the StorageClass; this field can be changed in place. Then change the size of the claim again.'
   look: ['StorageClass/{storageclass} allowVolumeExpansion']
   run:
-  - 'kubectl patch storageclass {storageclass} --type merge -p ''{"allowVolumeExpansion":true}'''
-  - '# then: kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"resources":{"requests":{"storage":"<size>"}}}}'''
+  - {changes: 'kubectl patch storageclass {storageclass} --type merge -p ''{"allowVolumeExpansion":true}'''}
+  - {changes: 'kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"resources":{"requests":{"storage":"<size>"}}}}''', if: 'then'}
   seen: 'persistentvolumeclaims "data-0" is forbidden: only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
   source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/storage/persistentvolume/resize/admission.go
 - says: 'field can not be less than'
@@ -1176,7 +1206,8 @@ messages:
   means: the driver could not enlarge the volume; the words after it say why
   cure: Look at the reason at the end. Without a secret add csi.storage.k8s.io/controller-expand-secret-name and -namespace to the StorageClass (volumes that exist need spec.csi.controllerExpandSecretRef). With a timeout repair Ceph; it is tried again by itself.
   look: ['PersistentVolume/{volume} spec.csi.controllerExpandSecretRef']
-  run: ['# if the volume names no secret: kubectl patch pv {volume} --type merge -p ''{"spec":{"csi":{"controllerExpandSecretRef":{"name":"<secret>","namespace":"{ns}"}}}}''']
+  run:
+  - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"csi":{"controllerExpandSecretRef":{"name":"<secret>","namespace":"{ns}"}}}}''', if: 'if the volume names no secret'}
   seen: 'resize volume "pvc-1" by resizer "rook-ceph.rbd.csi.ceph.com" failed: rpc error: code = Internal desc = provided secret is empty'
   source: https://github.com/kubernetes-csi/external-resizer/blob/master/pkg/controller/controller.go
 
@@ -1186,8 +1217,8 @@ messages:
   cure: 'Set spec.mirroring.enabled: true and mode: image in the CephBlockPool, and make a CephRBDMirror.'
   look: ['CephBlockPool/{pool} spec.mirroring.enabled']
   run:
-  - 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}'''
-  - '# if there is no CephRBDMirror, with Rook in the namespace rook-ceph: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/rbdmirror.yaml'
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}'''}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/rbdmirror.yaml', if: 'if there is no CephRBDMirror, with Rook in the namespace rook-ceph'}
   seen: 'rpc error: code = InvalidArgument desc = image mirroring is not enabled'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/replication.go
 - says: 'awaiting initial resync due to split brain'
@@ -1200,8 +1231,8 @@ messages:
   cure: 'Set deployCsiAddons: true in the Driver resource (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "true"), so that the controller pods of {driver} run the container csi-addons.'
   look: ['Pods {operator_ns} app={driver}-ctrlplugin']
   run:
-  - '# up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}'''
-  - '# from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"deployCsiAddons":true}}'''
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'from Rook 1.20'}
   seen: 'lease "rook-ceph-rbd-csi-ceph-com-csi-addons" for driver "rook-ceph.rbd.csi.ceph.com" does not have a leader'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/connection/connection_pool.go
 - says: 'for driver "{driver}" does not have a leader'
@@ -1210,7 +1241,8 @@ messages:
   lasts: true
   means: 'CSI_ENABLE_CSIADDONS is off, so the CSI pods run without the container csi-addons'
   cure: 'Set CSI_ENABLE_CSIADDONS to "true" in ConfigMap rook-ceph-operator-config. The CSI pods then restart with that container.'
-  run: ['# unless ceph-fuse or rbd-nbd is in use (the node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS = true']
   seen: 'lease "rook-ceph-rbd-csi-ceph-com-csi-addons" for driver "rook-ceph.rbd.csi.ceph.com" does not have a leader'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/connection/connection_pool.go'
@@ -1218,15 +1250,16 @@ messages:
   means: the CSI-Addons container that leads does not offer fencing
   cure: 'Turn on CSI-Addons for the RBD Driver (deployCsiAddons: true) and use the CSI-Addons release that fits your ceph-csi.'
   run:
-  - '# up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}'''
-  - '# from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"deployCsiAddons":true}}'''
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'from Rook 1.20'}
   seen: 'leading CSIAddonsNode "node-1" for driver "rook-ceph.rbd.csi.ceph.com" does not support NetworkFence'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/networkfence_controller.go
 - says: 'Failed to establish connection with sidecar'
   weak: true
   means: the CSI-Addons controller cannot reach the csi-addons container of a CSI pod
   cure: 'Look whether that CSI pod runs. If it does, let the controller reach ports 9070, 9071 and 9080 of the CSI pods: a NetworkPolicy or firewall blocks them, or the pod was replaced and the old CSIAddonsNode remains; delete that one.'
-  run: ['# if its pod was replaced: kubectl -n {operator_ns} delete csiaddonsnode <name>']
+  run:
+  - {changes: 'kubectl -n {operator_ns} delete csiaddonsnode <name>', if: 'if its pod was replaced'}
   seen: 'Failed to establish connection with sidecar: context deadline exceeded'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
 - says: 'unable to find nodeID for pv'
@@ -1252,7 +1285,8 @@ messages:
   means: Ceph does not know the subvolume of the claim, or does not answer
   cure: 'Look at "ceph fs subvolume ls <file system> --group_name csi". If it is missing, find out who removed it; if it is there, look at the health of mgr and MDS.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.subvolumeName', 'Pods {ns} app=rook-ceph-mds']
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume ls {filesystem} --group_name csi']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume ls {filesystem} --group_name csi'}
   seen: 'failed to get subvolume info csi-vol-1 in fs cephfs with Error: an error (exit status 2)'
   source: https://github.com/rook/rook/issues/6183
 
@@ -1262,9 +1296,9 @@ messages:
   cure: Switch on the mgr module nfs, and let nfsCluster of the StorageClass name a CephNFS that runs.
   look: ['StorageClass/{storageclass} parameters.nfsCluster', 'Pods {ns} app=rook-ceph-nfs']
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module enable nfs'
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if nfsCluster is wrong, with the name of a CephNFS in it: kubectl replace --force -f {storageclass}.yaml'
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module enable nfs'}
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if nfsCluster is wrong, with the name of a CephNFS in it'}
   seen: 'failed to create export "/0001-1" in NFS-cluster "my-nfs": rados: ret=-2'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/nfs/controller/volume.go
 - says: 'nfs: failed to mount'
@@ -1272,8 +1306,8 @@ messages:
   cure: 'Correct server in the StorageClass: an address of the CephNFS service that hosts can reach, not a name that only pods resolve. Install the NFS client tools on the node if the message says "bad option".'
   look: ['StorageClass/{storageclass} parameters.server', 'Pods {ns} app=rook-ceph-nfs']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with an address in server that hosts can reach: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with an address in server that hosts can reach'}
   seen: 'nfs: failed to mount "rook-ceph-nfs-my-nfs-a:/0001-1" to "/var/lib/kubelet/pods/1" : exit status 32 stderr: "mount.nfs: Connection timed out"'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/nfs/nodeserver/nodeserver.go
 - says: 'bind: address already in use'
@@ -1281,11 +1315,11 @@ messages:
   means: another process on the node has the port of this CSI container, often a second CSI pod on the host network
   cure: 'Give the drivers different ports: metricsPort in spec.liveness of each Driver, or turn liveness off. For port 9070 set controllerPlugin.hostNetwork: false, or in Rook 1.19 and earlier another CSIADDONS_PORT. Remove the old csi-* DaemonSets if both layouts run.'
   run:
-  - '# for a port of liveness, up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_LIVENESS":"false"}}'''
-  - '# for a port of liveness, from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"liveness":null}}'''
-  - '# for port 9070, up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSIADDONS_PORT":"<port>"}}'''
-  - '# for port 9070, from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"controllerPlugin":{"hostNetwork":false}}}'''
-  - 'ss -ltnp  # on {node}'
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_LIVENESS":"false"}}''', if: 'for a port of liveness, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"liveness":null}}''', if: 'for a port of liveness, from Rook 1.20'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSIADDONS_PORT":"<port>"}}''', if: 'for port 9070, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"controllerPlugin":{"hostNetwork":false}}}''', if: 'for port 9070, from Rook 1.20'}
+  - {reads: 'ss -ltnp', on: '{node}'}
   seen: 'failed to listen on address 192.0.2.11:9081: listen tcp 192.0.2.11:9081: bind: address already in use'
   source: https://github.com/rook/rook/issues/16473
 - says: 'context deadline exceeded'
@@ -1304,9 +1338,9 @@ messages:
   cure: 'Set the kernel mount option ms_mode=prefer-crc (with encryption ms_mode=secure) in spec.csi.cephfs.kernelMountOptions of the CephCluster; since Rook 1.20 also as kernelMountOptions of the CephFS Driver or in the chart ceph-csi-drivers. Restart rook-ceph-operator, so that every ClientProfile gets it. The kernel of the nodes must be 5.11 or newer.'
   look: ['CephCluster spec.csi.cephfs.kernelMountOptions', 'Node status.nodeInfo.kernelVersion']
   run:
-  - '# without encryption, if no other options are set there: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}'''
-  - '# with encryption: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=secure"}}}}'''
-  - '# then: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''', if: 'without encryption, if no other options are set there'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=secure"}}}}''', if: 'with encryption'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
   seen: 'mount args: [-t ceph csi-cephfs-node@1b2c.myfs=/volumes/csi/csi-vol-1/2 /var/lib/kubelet/globalmount -o mon_addr=192.0.2.5:3300/192.0.2.6:3300,secretfile=/tmp/csi/keys/keyfile-4,_netdev] stderr: mount error: no mds (Metadata Server) is up'
   source: https://github.com/rook/rook/issues/16369
 - says: 'mount args: [-t ceph {monitors}:3300:/'
@@ -1316,9 +1350,9 @@ messages:
   cure: 'Set the kernel mount option ms_mode=prefer-crc (with encryption ms_mode=secure) in spec.csi.cephfs.kernelMountOptions of the CephCluster; since Rook 1.20 also as kernelMountOptions of the CephFS Driver or in the chart ceph-csi-drivers. Restart rook-ceph-operator, so that every ClientProfile gets it. The kernel of the nodes must be 5.11 or newer.'
   look: ['CephCluster spec.csi.cephfs.kernelMountOptions', 'Node status.nodeInfo.kernelVersion']
   run:
-  - '# without encryption, if no other options are set there: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}'''
-  - '# with encryption: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=secure"}}}}'''
-  - '# then: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''', if: 'without encryption, if no other options are set there'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=secure"}}}}''', if: 'with encryption'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.98.7.250:3300,10.98.7.251:3300:/volumes/csi/csi-vol-1/2 /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/3/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-4,mds_namespace=myfs,_netdev] stderr: mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/issues/16369
 - says: 'mount args: [-t ceph {...},discard'
@@ -1326,7 +1360,8 @@ messages:
   means: 'the mount options of the volume have discard, which is for disks; CephFS does not know it'
   cure: Remove discard from spec.mountOptions of the PersistentVolume and from mountOptions of its StorageClass; both can be changed in place. ceph-csi passes these options on since release 3.9.
   look: ['PersistentVolume/{pv} spec.mountOptions']
-  run: ['kubectl edit pv/{pv} storageclass/{storageclass}']
+  run:
+  - {changes: 'kubectl edit pv/{pv} storageclass/{storageclass}'}
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.90.103:6789:/volumes/csi/csi-vol-1/2 /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/3/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-4,mds_namespace=myfs,discard,_netdev] stderr: mount error 22 = Invalid argument'
   source: https://github.com/rook/rook/issues/12843
 - says: 'mount args: [-t ceph {...},debug,'
@@ -1334,14 +1369,16 @@ messages:
   means: 'the mount options of the volume have debug, which the CephFS client of the kernel does not know'
   cure: Remove debug from spec.mountOptions of the PersistentVolume and from mountOptions of its StorageClass; both can be changed in place. ceph-csi passes these options on since release 3.9.
   look: ['PersistentVolume/{pv} spec.mountOptions']
-  run: ['kubectl edit pv/{pv} storageclass/{storageclass}']
+  run:
+  - {changes: 'kubectl edit pv/{pv} storageclass/{storageclass}'}
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 192.0.2.5:6789:/volumes/csi/csi-vol-1/2 /var/lib/kubelet/plugins/kubernetes.io/csi/cephfs.csi.ceph.com/3/globalmount -o name=admin,secretfile=/tmp/csi/keys/keyfile-4,mds_namespace=cephfs,debug,_netdev] stderr: mount error 22 = Invalid argument'
   source: https://github.com/ceph/ceph-csi/issues/4213
 - says: 'mount error 5 = Input/output error'
   means: 'the MDS of the file system does not answer: it crashed, is overloaded or still starts'
   cure: 'Bring the rook-ceph-mds pods back to Ready, so that "ceph fs status" shows an active MDS. If it does, open the ports 6800-7568 from this node to the MDS.'
   look: ['Pods {ns} app=rook-ceph-mds']
-  run: ['# if an MDS is active and firewalld closes its ports: firewall-cmd --permanent --add-service=ceph && firewall-cmd --reload  # on each host of an MDS, if it is on the host network']
+  run:
+  - {changes: 'firewall-cmd --permanent --add-service=ceph && firewall-cmd --reload', on: 'each host of an MDS, if it is on the host network', if: 'if an MDS is active and firewalld closes its ports'}
   seen: 'mount error 5 = Input/output error'
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/troubleshooting.rst
 - says: 'mount error 5 ='
@@ -1356,9 +1393,9 @@ messages:
   means: 'the CephFS mount on this node is dead: after a long break of the network Ceph evicted the client of the node'
   cure: 'Scale down all pods on this node that use the volume, so that it is unmounted, then start them again. If the mount stays, drain and reboot the node. Look for the cause in the network between this node and the MDS.'
   run:
-  - '# for each workload that uses the volume on {node}: kubectl -n {claim_ns} scale <workload> --replicas=0'
-  - '# when its pods are gone: kubectl -n {claim_ns} scale <workload> --replicas=<count>'
-  - '# if the mount stays, before the reboot: kubectl drain {node} --ignore-daemonsets'
+  - {disrupts: 'kubectl -n {claim_ns} scale <workload> --replicas=0', if: 'for each workload that uses the volume on {node}'}
+  - {changes: 'kubectl -n {claim_ns} scale <workload> --replicas=<count>', if: 'when its pods are gone'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if the mount stays, before the reboot'}
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : rpc error: code = Internal desc = stat /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount: permission denied'
   source: https://github.com/ceph/ceph-csi/blob/devel/docs/ceph-mount-corruption.md
 - says: 'kubernetes.io~csi/{volume}/mount: permission denied'
@@ -1366,9 +1403,9 @@ messages:
   means: 'the CephFS mount of {volume} on this node is dead: after a long break of the network Ceph evicted the client of the node'
   cure: 'Scale down all pods on this node that use the volume, so that it is unmounted, then start them again. If the mount stays, drain and reboot the node. Look for the cause in the network between this node and the MDS.'
   run:
-  - '# for each workload that uses the volume on {node}: kubectl -n {claim_ns} scale <workload> --replicas=0'
-  - '# when its pods are gone: kubectl -n {claim_ns} scale <workload> --replicas=<count>'
-  - '# if the mount stays, before the reboot: kubectl drain {node} --ignore-daemonsets'
+  - {disrupts: 'kubectl -n {claim_ns} scale <workload> --replicas=0', if: 'for each workload that uses the volume on {node}'}
+  - {changes: 'kubectl -n {claim_ns} scale <workload> --replicas=<count>', if: 'when its pods are gone'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if the mount stays, before the reboot'}
   seen: 'corrupted mount detected in "/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount": stat /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: permission denied'
   source: https://github.com/rook/rook/issues/13818
 - says: 'globalmount: input/output error'
@@ -1376,17 +1413,17 @@ messages:
   means: 'the disk of the volume broke off on this node: Ceph was out of reach for too long, or has blocked the address of the node'
   cure: 'Bring Ceph to health and the network of this node in order first. Then delete all pods on this node that use the volume, so that it is unmapped and mapped anew; if that hangs, drain and reboot the node. The data in Ceph is whole.'
   run:
-  - '# when Ceph and the network are well, for all pods on {node} that use the volume: kubectl -n {claim_ns} delete pod <pods>'
-  - '# if that hangs, before the reboot: kubectl drain {node} --ignore-daemonsets'
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'when Ceph and the network are well, for all pods on {node} that use the volume'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if that hangs, before the reboot'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : stat /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount: input/output error'
   source: https://github.com/ceph/ceph-csi/issues/568
 - says: 'health-check has not responded for {seconds} seconds'
   means: 'the mount of a volume on this node hangs: Ceph does not answer it, or closed the session of the node'
   cure: 'Look at the health of Ceph and at the network of this node first. If both are well, scale down the pods on this node that use the volume, so that it is mounted anew; if they do not end, drain and reboot the node.'
   run:
-  - '# when Ceph and the network are well, for each workload that uses the volume on {node}: kubectl -n {claim_ns} scale <workload> --replicas=0'
-  - '# when its pods are gone: kubectl -n {claim_ns} scale <workload> --replicas=<count>'
-  - '# if they do not end, before the reboot: kubectl drain {node} --ignore-daemonsets'
+  - {disrupts: 'kubectl -n {claim_ns} scale <workload> --replicas=0', if: 'when Ceph and the network are well, for each workload that uses the volume on {node}'}
+  - {changes: 'kubectl -n {claim_ns} scale <workload> --replicas=<count>', if: 'when its pods are gone'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if they do not end, before the reboot'}
   seen: 'GRPC response: {"volume_condition":{"abnormal":true,"message":"health-check has not responded for 114.585046 seconds"}}'
   source: https://github.com/rook/rook/issues/13818
 - says: 'Device or resource busy while opening /dev/rbd'
@@ -1394,7 +1431,8 @@ messages:
   means: 'the kernel of this node forbids to write to a disk that is mounted (CONFIG_BLK_DEV_WRITE_MOUNTED=n), so the file system cannot grow'
   cure: 'Boot the node with the kernel parameter bdev_allow_write_mounted=1, or with a kernel that allows it. Until then the pod can run on another node, or with the image of ceph-csi 3.14. The data is whole; do not format anything.'
   look: ['Node status.nodeInfo.kernelVersion']
-  run: ['# until the node is booted so, to let a new pod go elsewhere: kubectl cordon {node}']
+  run:
+  - {changes: 'kubectl cordon {node}', if: 'until the node is booted so, to let a new pod go elsewhere'}
   seen: 'resize of device /dev/rbd2 failed: exit status 1. resize2fs output: resize2fs 1.46.5 (30-Dec-2021) open: Device or resource busy while opening /dev/rbd2'
   source: https://github.com/rook/rook/issues/16367
 - says: 'mapping succeeded but {device} is not accessible, is host /dev mounted'
@@ -1408,7 +1446,8 @@ messages:
   means: 'the kernel of this node cannot use the key of the CSI user, which has mostly the newer type aes256k'
   cure: 'Install kernel 7.0 or later on all nodes. Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
-  run: ['# until all nodes have kernel 7.0, with a generation that is one higher, and a count of at least 1, which keeps the keys in use: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''']
+  run:
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'until all nodes have kernel 7.0, with a generation that is one higher, and a count of at least 1, which keeps the keys in use'}
   seen: 'rbd: sysfs write failed rbd: map failed: (12) Cannot allocate memory'
   source: https://github.com/ceph/ceph-csi/pull/6487
 
@@ -1419,8 +1458,8 @@ messages:
   cure: 'For keys of type aes256k use ceph-csi 3.17.1 or later (Rook 1.20.7) and kernel 7.0 on all nodes. Otherwise set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. A secret of your own needs exactly what "ceph auth get-key" prints.'
   look: ['CephCluster spec.security.cephx.csi', 'ConfigMap/rook-csi-operator-image-set-configmap data.plugin']
   run:
-  - '# if ceph-csi or a kernel is too old for aes256k, with a generation that is one higher, and a count of at least 1, which keeps the keys in use: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}'''
-  - '# for a secret of your own, with what ceph auth get-key prints: kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userKey":"<key>"}}'''
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'if ceph-csi or a kernel is too old for aes256k, with a generation that is one higher, and a count of at least 1, which keeps the keys in use'}
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userKey":"<key>"}}''', if: 'for a secret of your own, with what ceph auth get-key prints'}
   seen: 'rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-22, Invalid argument'
   source: https://github.com/ceph/ceph-csi/issues/6493
 - says: 'Failed to open key file'
@@ -1437,7 +1476,8 @@ messages:
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.encryptionKMSID'
   - 'PersistentVolume/{pv} spec.csi.nodeStageSecretRef'
-  run: ['# if the passphrase comes from a secret, with the old one from a backup: kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'if the passphrase comes from a secret, with the old one from a backup'}
   seen: 'failed to open device /dev/rbd0: No key available with this passphrase.'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/cryptsetup.go
 - says: 'found mounted with unexpected encryption status'
@@ -1468,16 +1508,17 @@ messages:
   means: 'the role in Vault does not allow the ServiceAccount that asks for the key'
   cure: 'Add the ServiceAccounts of the CSI pods, or of the OSDs if those ask, to bound_service_account_names of the role in Vault. They have other names since Rook 1.20.'
   look: ['Object spec.serviceAccountName']
-  run: ['# in Vault, with the accounts that it has now and the new ones: vault write auth/kubernetes/role/<role> bound_service_account_names=<accounts>']
+  run:
+  - {changes: 'vault write auth/kubernetes/role/<role> bound_service_account_names=<accounts>', if: 'in Vault, with the accounts that it has now and the new ones'}
   seen: 'failed connecting to Vault: Error making API request. URL: PUT https://vault.example.com:8200/v1/auth/kubernetes/login Code: 403. Errors: * service account name not authorized'
   source: https://github.com/hashicorp/vault-plugin-auth-kubernetes/blob/main/path_login.go
 - says: 'access denied to Ceph MGR-based rbd commands'
   means: 'the Ceph user of the provisioner has no rights on the mgr, so images cannot be deleted or flattened in the background'
   cure: 'Give the user mgr "allow rw" besides its other rights with "ceph auth caps", which replaces all rights at once. Rook''s own user client.csi-rbd-provisioner has them; restart rook-ceph-operator if they were changed.'
   run:
-  - '# if the user is one of Rook''s: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# for the rights of a user of your own: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>'
-  - '# repeating the other rights that it has: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd'''
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the user is one of Rook''s'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the rights of a user of your own'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'repeating the other rights that it has'}
   seen: 'access denied to Ceph MGR-based rbd commands on cluster ID (rook-ceph)'
   source: https://github.com/ceph/ceph-csi/issues/5132
 - says: 'rbd: ret=-39, Directory not empty'
@@ -1485,9 +1526,9 @@ messages:
   cure: 'If the log of the provisioner says "access denied to Ceph MGR-based rbd commands", give its Ceph user mgr "allow rw". Otherwise look with "rbd snap ls" for snapshots that were made by hand, and delete those that nobody needs.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - '# if access to the mgr is denied, for the rights of the user: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>'
-  - '# then, repeating the other rights that it has: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd'''
-  - '# otherwise: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all {pool}/<image>'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'if access to the mgr is denied, for the rights of the user'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'then, repeating the other rights that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all {pool}/<image>', if: 'otherwise'}
   seen: 'volume deletion failed: rpc error: code = Internal desc = rbd: ret=-39, Directory not empty'
   source: https://github.com/ceph/ceph-csi/issues/5132
 - says: 'rados: ret=-18, Invalid cross-device link'
@@ -1495,8 +1536,8 @@ messages:
   means: 'the subvolume group has a quota, and CephFS does not move a deleted subvolume over the border of a quota'
   cure: 'Take the quota off the subvolume group: remove spec.quota of the CephFilesystemSubVolumeGroup if it is set, then run "ceph fs subvolumegroup resize <file system> <group> inf". The deletion is repeated by itself.'
   run:
-  - '# if its resource sets the quota: kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":null}}'''
-  - '# then, in any case: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolumegroup resize {filesystem} <group> inf'
+  - {changes: 'kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":null}}''', if: 'if its resource sets the quota'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolumegroup resize {filesystem} <group> inf', if: 'then, in any case'}
   seen: 'rpc error: code = Internal desc = rados: ret=-18, Invalid cross-device link: "error in rename /volumes/csi/csi-vol-1 to /volumes/_deleting/2"'
   source: https://github.com/ceph/ceph-csi/issues/3654
 - says: 'rados: ret=-95, Operation not supported'
@@ -1507,8 +1548,8 @@ messages:
   cure: 'Recreate the StorageClass with a replicated pool in parameter pool, and the erasure coded one in dataPool.'
   look: ['StorageClass/{storageclass} parameters.pool', 'StorageClass/{storageclass} parameters.dataPool']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with a replicated pool in pool and the erasure coded one in dataPool: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with a replicated pool in pool and the erasure coded one in dataPool'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = rados: ret=-95, Operation not supported'
   source: https://github.com/rook/rook/issues/7188
 - says: 'failed to create rbd image: rbd: ret=-95, Operation not supported'
@@ -1517,8 +1558,8 @@ messages:
   cure: 'Recreate the StorageClass with a replicated pool in parameter pool, and the erasure coded one in dataPool.'
   look: ['StorageClass/{storageclass} parameters.pool', 'StorageClass/{storageclass} parameters.dataPool']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with a replicated pool in pool and the erasure coded one in dataPool: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with a replicated pool in pool and the erasure coded one in dataPool'}
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-95, Operation not supported'
   source: https://github.com/rook/rook/issues/1500
 - says: 'failed to create rbd image: rbd: ret=-22, Invalid argument'
@@ -1526,7 +1567,8 @@ messages:
   means: 'Ceph refuses the image with these options, mostly because the erasure coded pool in dataPool does not allow overwrites'
   cure: 'Allow overwrites for the erasure coded pool of the StorageClass ("ceph osd pool set <pool> allow_ec_overwrites true"). If it has no dataPool, look at imageFeatures, stripeUnit and objectSize.'
   look: ['StorageClass/{storageclass} parameters.dataPool', 'StorageClass/{storageclass} parameters.imageFeatures']
-  run: ['# for the erasure coded pool in dataPool: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <data pool> allow_ec_overwrites true']
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <data pool> allow_ec_overwrites true', if: 'for the erasure coded pool in dataPool'}
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-22, Invalid argument'
   source: https://github.com/rook/rook/issues/1500
 - says: 'objectSize {size} is not power of 2'
@@ -1534,8 +1576,8 @@ messages:
   means: 'objectSize of the StorageClass is {size}, but Ceph wants a power of two'
   cure: 'Make the StorageClass again with an objectSize such as 4194304 (4 MiB, as without the parameter).'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with objectSize "4194304" or without it: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with objectSize "4194304" or without it'}
   seen: 'rpc error: code = InvalidArgument desc = objectSize 5000000 is not power of 2'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go
 - says: 'topology based provisioning is not supported for CephFS'
@@ -1543,8 +1585,8 @@ messages:
   means: 'the StorageClass of CephFS has topologyConstrainedPools, which only RBD knows'
   cure: 'Make the StorageClass again without topologyConstrainedPools and with volumeBindingMode: Immediate.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# without topologyConstrainedPools, and with volumeBindingMode Immediate: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'without topologyConstrainedPools, and with volumeBindingMode Immediate'}
   seen: 'rpc error: code = InvalidArgument desc = topology based provisioning is not supported for CephFS backed volumes'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go
 
@@ -1553,7 +1595,8 @@ messages:
   lasts: true
   means: 'the definitions (CRDs) of VolumeGroupSnapshots are missing or too old, and the container csi-snapshotter takes no snapshots at all until it finds them'
   cure: 'Install the three CRDs groupsnapshot.storage.k8s.io of external-snapshotter 8.4.0 or later, which serve v1beta2. Delete VolumeGroupSnapshots of an alpha release first, if there are any. Or go back to the image csi-snapshotter:v8.2.1 and restart ceph-csi-controller-manager.'
-  run: ['# if no VolumeGroupSnapshots of an alpha release exist, with v8.4.0 or later: kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''']
+  run:
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'if no VolumeGroupSnapshots of an alpha release exist, with v8.4.0 or later'}
   seen: '"Failed to watch" err="failed to list *v1beta2.VolumeGroupSnapshotContent: the server could not find the requested resource (get volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io)" logger="UnhandledError"'
   source: https://github.com/rook/rook/issues/17043
 - says: 'could not find the requested resource (get volumesnapshot{kind}.snapshot.storage.k8s.io)'
@@ -1561,20 +1604,22 @@ messages:
   means: 'the definitions (CRDs) of VolumeSnapshots are missing or too old, so no snapshots can be taken'
   cure: 'Install the CRDs and the snapshot-controller of external-snapshotter; Rook brings neither. Volumes work without them.'
   run:
-  - '# in the release of the image csi-snapshotter: kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>'''
-  - '# then: kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>'''
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the release of the image csi-snapshotter'}
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'then'}
   seen: 'Failed to watch *v1.VolumeSnapshotContent: failed to list *v1.VolumeSnapshotContent: the server could not find the requested resource (get volumesnapshotcontents.snapshot.storage.k8s.io)'
   source: https://github.com/rook/rook/issues/9083
 - says: 'Exiting due to failure to ensure CRDs exist during startup'
   means: 'the snapshot-controller does not find the definitions (CRDs) of VolumeSnapshots that it needs'
   cure: 'Install the CRDs of the same release of external-snapshotter as the snapshot-controller, with those of group snapshots if its feature gate is on.'
-  run: ['# in the release of the snapshot-controller: kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''']
+  run:
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the release of the snapshot-controller'}
   seen: 'Exiting due to failure to ensure CRDs exist during startup: Failed to list v1 volumesnapshots with error=the server could not find the requested resource'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/cmd/snapshot-controller/main.go
 - says: 'failed to take snapshot {snapshot} without a snapshot class'
   means: 'the VolumeSnapshot names no VolumeSnapshotClass, and no default was found'
   cure: 'Make the VolumeSnapshot again with spec.volumeSnapshotClassName, or give the class of this driver the annotation snapshot.storage.kubernetes.io/is-default-class: "true".'
-  run: ['# for the class of this driver: kubectl annotate volumesnapshotclass <class> --overwrite snapshot.storage.kubernetes.io/is-default-class=true']
+  run:
+  - {changes: 'kubectl annotate volumesnapshotclass <class> --overwrite snapshot.storage.kubernetes.io/is-default-class=true', if: 'for the class of this driver'}
   seen: 'Failed to create snapshot content with error failed to take snapshot nightly without a snapshot class'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'is not yet bound to a PV, will not attempt to take a'
@@ -1592,7 +1637,8 @@ messages:
   lasts: true
   means: 'VolumeSnapshotContent {content} belongs to another VolumeSnapshot'
   cure: 'Make a VolumeSnapshotContent of its own for this snapshot, with the same snapshotHandle, deletionPolicy: Retain, and spec.volumeSnapshotRef set to the name and namespace of this VolumeSnapshot.'
-  run: ['# as a pattern for the new one: kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml']
+  run:
+  - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml', if: 'as a pattern for the new one'}
   seen: 'VolumeSnapshotContent [snapcontent-1] is bound to a different snapshot'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'VolumeSnapshotContent is missing'
@@ -1612,29 +1658,31 @@ messages:
   lasts: true
   means: 'the operator of the CSI drivers does not watch the namespace in which this object lies'
   cure: 'Set the variable WATCH_NAMESPACE of the Deployment ceph-csi-controller-manager to the namespace of the Driver resources. With the chart rook-ceph it is ceph-csi-operator.controllerManager.manager.env.watchNamespace.'
-  run: ['# without Helm, with the namespace of the Driver resources: kubectl -n {operator_ns} set env deployment/ceph-csi-controller-manager -c manager WATCH_NAMESPACE=<namespace>']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} set env deployment/ceph-csi-controller-manager -c manager WATCH_NAMESPACE=<namespace>', if: 'without Helm, with the namespace of the Driver resources'}
   seen: '"error": "unable to get: rook-ceph-system/rook-ceph-system.rbd.csi.ceph.com because of unknown namespace for the cache"'
   source: https://github.com/rook/rook/issues/17091
 - says: 'WATCH_NAMESPACE must be set'
   means: 'the operator of the CSI drivers was not told which namespaces to watch'
   cure: 'Set the variable WATCH_NAMESPACE of its Deployment to the namespace of the Driver resources, or apply csi-operator.yaml of your Rook release again.'
-  run: ['# if the Driver resources lie in {operator_ns}, as those of Rook do: kubectl -n {operator_ns} set env deployment/ceph-csi-controller-manager -c manager WATCH_NAMESPACE={operator_ns}']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} set env deployment/ceph-csi-controller-manager -c manager WATCH_NAMESPACE={operator_ns}', if: 'if the Driver resources lie in {operator_ns}, as those of Rook do'}
   seen: 'unable to get WatchNamespace error WATCH_NAMESPACE must be set'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/cmd/main.go
 - says: 'missing .spec.cephConnectionRef.name'
   means: 'the ClientProfile does not say which CephConnection it uses'
   cure: 'Set spec.cephConnectionRef.name of the ClientProfile to a CephConnection in the same namespace. If Rook made the ClientProfile, restart rook-ceph-operator, which writes it again.'
   run:
-  - '# if Rook made the ClientProfile: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# for one of your own: kubectl -n {operator_ns} patch clientprofiles.csi.ceph.io <name> --type merge -p ''{"spec":{"cephConnectionRef":{"name":"<connection>"}}}'''
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook made the ClientProfile'}
+  - {changes: 'kubectl -n {operator_ns} patch clientprofiles.csi.ceph.io <name> --type merge -p ''{"spec":{"cephConnectionRef":{"name":"<connection>"}}}''', if: 'for one of your own'}
   seen: 'Invalid ClientProfile, missing .spec.cephConnectionRef.name'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
 - says: 'topology labels from selected node {...}does not match topology keys from CSINode'
   means: 'the labels of the node were changed after the CSI driver had registered there, so its zone is not known'
   cure: 'Put the labels back that the driver uses as failure domains, or restart the node plugin pod on this node, so that it registers with the new ones.'
   run:
-  - '# to put a label back: kubectl label node {node} --overwrite <label>=<value>'
-  - '# or to register with the new labels, unless rbd-nbd is in use: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)'''
+  - {changes: 'kubectl label node {node} --overwrite <label>=<value>', if: 'to put a label back'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'or to register with the new labels, unless rbd-nbd is in use'}
   seen: 'error generating accessibility requirements: topology labels from selected node map[topology.rook-ceph.rbd.csi.ceph.com/zone:a] does not match topology keys from CSINode [topology.rook-ceph.rbd.csi.ceph.com/rack]'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go
 - says: 'error generating accessibility requirements: no available topology found'
@@ -1642,10 +1690,10 @@ messages:
   cure: 'Label the nodes with the failure domains that the driver uses, then restart its node plugin pods, which register the zones. Or turn topology off for the driver.'
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
-  - '# for each node and label: kubectl label node <node> <label>=<value>'
-  - '# then, unless rbd-nbd is in use: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)'''
-  - '# or without topology, up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}'''
-  - '# or without topology, from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}'''
+  - {changes: 'kubectl label node <node> <label>=<value>', if: 'for each node and label'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'then, unless rbd-nbd is in use'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'or without topology, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'or without topology, from Rook 1.20'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error generating accessibility requirements: no available topology found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go
 - says: 'must have the same volume mode for cloning'
@@ -1662,8 +1710,8 @@ messages:
   means: 'the StorageClass gives only the name or only the namespace of a CSI secret'
   cure: 'Make the StorageClass again with both parameters of the pair, csi.storage.k8s.io/...-secret-name and ...-secret-namespace.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with both secret-name and secret-namespace in the file: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with both secret-name and secret-namespace in the file'}
   seen: 'failed to get name and namespace template from params: either name and namespace for Provisioner secrets specified, Both must be specified'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'found unknown parameter key "{key}" with reserved namespace csi.storage.k8s.io/'
@@ -1671,8 +1719,8 @@ messages:
   means: 'the StorageClass has the parameter {key}, which no sidecar knows: it is mistyped'
   cure: 'Make the StorageClass again and correct the name of the parameter. Rook''s examples in deploy/examples/csi have all that are needed.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with {key} corrected in the file: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with {key} corrected in the file'}
   seen: 'failed to strip CSI Parameters of prefixed keys: found unknown parameter key "csi.storage.k8s.io/fs-type" with reserved namespace csi.storage.k8s.io/'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'waiting for an external controller to'
@@ -1689,7 +1737,8 @@ messages:
   means: 'the image has grown, and its file system follows as soon as a pod mounts the volume'
   cure: 'Start a pod that uses the claim. If one runs already and nothing changes for minutes, delete the pod, so that the volume is mounted anew.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} status.capacity.storage']
-  run: ['# if a pod uses the claim and nothing changes for minutes: kubectl -n {claim_ns} delete pod <pod>']
+  run:
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'if a pod uses the claim and nothing changes for minutes'}
   seen: 'Waiting for user to (re-)start a pod to finish file system resize of volume on node.'
   source: https://github.com/kubernetes-csi/external-resizer/blob/master/pkg/controller/controller.go
 - says: 'missing authorization token'
@@ -1702,8 +1751,8 @@ messages:
   means: 'schedulingInterval of the VolumeReplicationClass has no unit'
   cure: 'Make the VolumeReplicationClass again with a schedulingInterval such as 5m, 1h or 1d.'
   run:
-  - '# for the class of the VolumeReplication: kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml'
-  - '# with a unit in schedulingInterval: kubectl replace --force -f replicationclass.yaml'
+  - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
+  - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'with a unit in schedulingInterval'}
   seen: 'rpc error: code = InvalidArgument desc = interval specified without d, h, m suffix'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/replication.go
 - says: 'Get a newer version of e2fsck'
@@ -1717,14 +1766,15 @@ messages:
   means: 'the node forgot the first mount of this CephFS volume, mostly because ceph-fuse ended with the pod of the node plugin or somebody unmounted it'
   cure: 'Delete all pods on {node} that use this volume and wait until they are gone: the kubelet then mounts it from the beginning. If other pods keep it in use there, drain the node.'
   run:
-  - '# for all pods on {node} that use the volume: kubectl -n {claim_ns} delete pod <pods>'
-  - '# if other pods keep it in use there: kubectl drain {node} --ignore-daemonsets'
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'for all pods on {node} that use the volume'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if other pods keep it in use there'}
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : rpc error: code = Internal desc = staging path /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/0a1b/globalmount for volume 0001-0009-rook-ceph-0000000000000001-aa is not a mountpoint'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/nodeserver.go
 - says: 'umount: {path}: target is busy'
   means: 'a process on the node still has a file of this volume open, so the volume cannot be taken off and its pod does not end'
   cure: 'Find the process with fuser or lsof on {node} and end it: often a shell, a backup or a monitoring agent that sees the folders of the kubelet. Do not unmount with -l: the volume would then be used twice.'
-  run: ['fuser -vm {path}  # on {node}']
+  run:
+  - {reads: 'fuser -vm {path}', on: '{node}'}
   seen: 'umount: /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/0a1b/globalmount/0001-0009-rook-ceph: target is busy.'
   source: https://github.com/kubernetes/mount-utils/blob/master/mount_linux.go
 - says: 'csi.sock: connect:'
@@ -1742,8 +1792,8 @@ messages:
   cure: 'If the monitors speak only msgr2 (requireMsgr2 or encryption in spec.network of the CephCluster), set mapOptions: "krbd:ms_mode=prefer-crc" (with encryption ms_mode=secure) in the StorageClass; the kernel must be 5.11 or newer. If they listen on port 6789 only, take ms_mode out. A StorageClass cannot be changed, so delete it and make it again; volumes that exist keep the old options.'
   look: ['StorageClass/{storageclass} parameters.mapOptions', 'CephCluster spec.network.connections']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with ms_mode in mapOptions corrected: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with ms_mode in mapOptions corrected'}
   seen: 'rpc error: code = Internal desc = rbd: map failed with error an error (exit status 22) and stderror rbd: failed to get mon address (possible ms_mode mismatch) occurred while running rbd args'
   source: https://github.com/ceph/ceph/blob/main/src/krbd.cc
 - says: 'unknown unit ''i'''
@@ -1751,15 +1801,16 @@ messages:
   means: 'maxLogSize of the CSI logs has a unit that logrotate does not know, so the logs grow without end'
   cure: 'Write it with a single letter, such as 500M instead of 500Mi, in spec.log.rotation.maxLogSize of the Driver or in the OperatorConfig.'
   run:
-  - '# if it stands in a Driver: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"log":{"rotation":{"maxLogSize":"500M"}}}}'''
-  - '# if it stands in the OperatorConfig: kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"log":{"rotation":{"maxLogSize":"500M"}}}}}'''
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"log":{"rotation":{"maxLogSize":"500M"}}}}''', if: 'if it stands in a Driver'}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"log":{"rotation":{"maxLogSize":"500M"}}}}}''', if: 'if it stands in the OperatorConfig'}
   seen: 'error: found error in /csi-logs/*.log , skipping /logrotate-config/csi:8 unknown unit ''i'''
   source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
 - says: 'access denied by server while mounting {export}'
   lasts: true
   means: 'the NFS server has no export {export} for the address of this node'
   cure: 'Compare the path with "ceph nfs export ls", and its clients and access type with "ceph nfs export info". If the export is missing after a restart of the server, make it again with the same pseudo path; the data is not touched.'
-  run: ['# with the name of the CephNFS: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export ls <cephnfs> --detailed']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export ls <cephnfs> --detailed', if: 'with the name of the CephNFS'}
   seen: 'mount.nfs: access denied by server while mounting rook-ceph-nfs-my-nfs-a:/0001-0009-rook-ceph-0000000000000001-aa'
   source: https://linux-nfs.org/
 - says: 'rpc.statd is not running but is required for remote locking'
@@ -1768,9 +1819,9 @@ messages:
   cure: 'Add nfsvers=4.1 to mountOptions of the StorageClass or PersistentVolume; the NFS server of Ceph speaks only version 4. For another server start rpc-statd on the nodes, or add nolock.'
   look: ['PersistentVolume/{pv} spec.mountOptions']
   run:
-  - '# to add nfsvers=4.1 for this volume: kubectl edit pv {pv}'
-  - '# and for new volumes: kubectl edit storageclass {storageclass}'
-  - '# for a server that speaks only version 3: systemctl start rpc-statd  # on {node}'
+  - {changes: 'kubectl edit pv {pv}', if: 'to add nfsvers=4.1 for this volume'}
+  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for new volumes'}
+  - {changes: 'systemctl start rpc-statd', on: '{node}', if: 'for a server that speaks only version 3'}
   seen: 'mount.nfs: rpc.statd is not running but is required for remote locking.'
   source: https://linux-nfs.org/
 - says: 'requested NFS version or transport protocol is not supported'
@@ -1779,8 +1830,8 @@ messages:
   cure: 'Use nfsvers=4.1 in mountOptions for the NFS server of Ceph. If it is set already, see that the pods of the CephNFS run and that its Service has endpoints.'
   look: ['PersistentVolume/{pv} spec.mountOptions', 'Pods {ns} app=rook-ceph-nfs']
   run:
-  - '# if nfsvers=4.1 is not set, for this volume: kubectl edit pv {pv}'
-  - '# and for new volumes: kubectl edit storageclass {storageclass}'
+  - {changes: 'kubectl edit pv {pv}', if: 'if nfsvers=4.1 is not set, for this volume'}
+  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for new volumes'}
   seen: 'mount.nfs: requested NFS version or transport protocol is not supported'
   source: https://linux-nfs.org/
 - says: 'unknown filesystem type ''{type}'''
@@ -1788,13 +1839,15 @@ messages:
   means: 'the kernel of the node cannot mount {type}, since the module is missing or may not be loaded'
   cure: 'Load it on {node} with modprobe and install the package with the extra modules of the kernel if it is not there. Or choose another csi.storage.k8s.io/fstype for new volumes.'
   look: ['Node status.nodeInfo.kernelVersion']
-  run: ['modprobe -v {type}  # on {node}']
+  run:
+  - {changes: 'modprobe -v {type}', on: '{node}'}
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/0a1b/globalmount: unknown filesystem type ''xfs''.'
   source: https://www.kernel.org/pub/linux/utils/util-linux/
 - says: 'can''t read superblock on {device}'
   means: 'the beginning of the volume cannot be read: Ceph does not answer for it, or its file system was never made or is damaged'
   cure: 'Look at "ceph health detail" first: with inactive PGs or full OSDs mend those, and the mount works again. Only if Ceph is well, check the file system with fsck while no pod uses the volume, on a snapshot or clone of it.'
-  run: ['dmesg -T | tail -30  # on {node}']
+  run:
+  - {reads: 'dmesg -T | tail -30', on: '{node}'}
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/0a1b/globalmount: can''t read superblock on /dev/rbd0.'
   source: https://www.kernel.org/pub/linux/utils/util-linux/
 - says: 'can''t read superblock on'
@@ -1809,8 +1862,8 @@ messages:
   means: 'something on the node already holds {device}, so no file system can be made on it; mostly multipathd, which takes new rbd devices for itself'
   cure: 'Add a blacklist with devnode "^rbd" to /etc/multipath.conf on all nodes, restart multipathd, and remove the map that it made (multipath -f). If lsblk shows another holder, release that one. The volume is then set up by itself.'
   run:
-  - 'lsblk {device}; multipath -ll  # on {node}'
-  - '# if multipathd holds it, when the blacklist is in /etc/multipath.conf: systemctl restart multipathd && multipath -f <map>  # on {node}'
+  - {reads: 'lsblk {device}; multipath -ll', on: '{node}'}
+  - {disrupts: 'systemctl restart multipathd && multipath -f <map>', on: '{node}', if: 'if multipathd holds it, when the blacklist is in /etc/multipath.conf'}
   seen: 'mkfs.ext4 failed: /dev/rbd0 is apparently in use by the system; will not make a filesystem here!'
   source: http://e2fsprogs.sourceforge.net
 - says: 'mkfs.xfs: cannot open {device}: Device or resource busy'
@@ -1818,8 +1871,8 @@ messages:
   means: 'something on the node already holds {device}, so no file system can be made on it; mostly multipathd, which takes new rbd devices for itself'
   cure: 'Add a blacklist with devnode "^rbd" to /etc/multipath.conf on all nodes, restart multipathd, and remove the map that it made (multipath -f). If lsblk shows another holder, release that one. The volume is then set up by itself.'
   run:
-  - 'lsblk {device}; multipath -ll  # on {node}'
-  - '# if multipathd holds it, when the blacklist is in /etc/multipath.conf: systemctl restart multipathd && multipath -f <map>  # on {node}'
+  - {reads: 'lsblk {device}; multipath -ll', on: '{node}'}
+  - {disrupts: 'systemctl restart multipathd && multipath -f <map>', on: '{node}', if: 'if multipathd holds it, when the blacklist is in /etc/multipath.conf'}
   seen: 'mkfs.xfs: cannot open /dev/rbd0: Device or resource busy'
   source: https://sourceware.org/lvm2/
 - says: 'Please run ''e2fsck -f'
@@ -1827,7 +1880,8 @@ messages:
   means: 'the file system of the volume must be checked before it can grow, since it was not cleanly taken off'
   cure: 'Stop the pods that use the volume, map it on one node and run the command of the message on it; then start them again. Take a snapshot before.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
-  run: ['# with the pods stopped, a snapshot taken and the image mapped: e2fsck -f <device>  # on the node that maps it']
+  run:
+  - {destroys: 'e2fsck -f <device>', on: 'the node that maps it', if: 'with the pods stopped, a snapshot taken and the image mapped'}
   seen: 'resize2fs 1.47.0 (5-Feb-2023) Please run ''e2fsck -f /dev/rbd0'' first.'
   source: http://e2fsprogs.sourceforge.net
 - says: 'cannot watch resource "volumesnapshots"'
@@ -1836,8 +1890,8 @@ messages:
   means: 'the ClusterRole of the CephFS or NFS controller, as ceph-csi-operator 1.0.4 and older bring it, lacks the right to watch snapshots'
   cure: 'Volumes are made all the same, only the log fills up. Add the verb watch for volumesnapshots to the ClusterRole that the message names, or upgrade the operator or the chart ceph-csi-drivers.'
   run:
-  - '# for CephFS, to add watch for volumesnapshots: kubectl edit clusterrole ceph-csi-cephfs-ctrlplugin-cr'
-  - '# for NFS: kubectl edit clusterrole ceph-csi-nfs-ctrlplugin-cr'
+  - {changes: 'kubectl edit clusterrole ceph-csi-cephfs-ctrlplugin-cr', if: 'for CephFS, to add watch for volumesnapshots'}
+  - {changes: 'kubectl edit clusterrole ceph-csi-nfs-ctrlplugin-cr', if: 'for NFS'}
   seen: 'Failed to watch *v1.VolumeSnapshot: volumesnapshots.snapshot.storage.k8s.io is forbidden: User "system:serviceaccount:rook-ceph:ceph-csi-cephfs-ctrlplugin-sa" cannot watch resource "volumesnapshots" in API group "snapshot.storage.k8s.io" at the cluster scope'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/config/csi-rbac/cephfs_ctrlplugin_cluster_role.yaml
 - says: 'topologyKeys {...} were not found on any nodes'
@@ -1846,10 +1900,10 @@ messages:
   cure: 'Label the nodes with the topology labels that topology.domainLabels of the Driver (CSI_TOPOLOGY_DOMAIN_LABELS until Rook 1.19) names, then restart the node plugins, which read them only at their start. Or switch topology off.'
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
-  - '# for each node and label: kubectl label node <node> <label>=<value>'
-  - '# then, unless rbd-nbd is in use: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)'''
-  - '# or without topology, up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}'''
-  - '# or without topology, from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}'''
+  - {changes: 'kubectl label node <node> <label>=<value>', if: 'for each node and label'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'then, unless rbd-nbd is in use'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'or without topology, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'or without topology, from Rook 1.20'}
   seen: 'W1223 10:00:00.000000 1 topology.go:341] topologyKeys [topology.rook-ceph.rbd.csi.ceph.com/zone] were not found on any nodes'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go
 - says: 'registration socket does not exist'
@@ -1858,24 +1912,25 @@ messages:
   means: 'the socket by which the CSI plugin registers with the kubelet was deleted, by a clean-up of the folder of the kubelet or by a second copy of the plugin'
   cure: 'Delete the pod of the node plugin on that node: it makes the socket anew. See that only one DaemonSet of this driver runs there. Where ceph-fuse or rbd-nbd is used drain the node first, since their mounts end with the pod.'
   run:
-  - '# first, where ceph-fuse or rbd-nbd is used: kubectl drain {node} --ignore-daemonsets'
-  - '# then: kubectl -n {operator_ns} delete pod <node plugin pod>'
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'first, where ceph-fuse or rbd-nbd is used'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then'}
   seen: '"Health check failed, registration socket does not exist"'
   source: https://github.com/kubernetes-csi/node-driver-registrar/blob/master/cmd/csi-node-driver-registrar/node_register.go
 - says: 'globalmount: stale file handle'
   lasts: true
   means: 'the node still has a mount of a folder that no longer exists in the file system, since the volume or the whole file system was deleted, restored or made anew'
   cure: 'Delete the pods on {node} that use the volume and wait until they are gone, so that it is mounted afresh. If the folder itself is gone from the file system, restore it first.'
-  run: ['# if the folder exists in the file system, for all pods on {node} that use the volume: kubectl -n {claim_ns} delete pod <pods>']
+  run:
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'if the folder exists in the file system, for all pods on {node} that use the volume'}
   seen: 'rpc error: code = Internal desc = stat /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/0a1b/globalmount: stale file handle'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/nodeserver.go
 - says: 'rbd_support module is not ready'
   means: 'the module rbd_support of the mgr does not work, mostly because Ceph blocks the address of the mgr since a NetworkFence'
   cure: 'Let another mgr take over with "ceph mgr fail". If it comes back, look whether the address of its node is still blocked; take it off only when the fenced node is back and was rebooted.'
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'
-  - '# if its node is still blocked, and is back and was rebooted: kubectl patch networkfences.csiaddons.openshift.io <name> --type merge -p ''{"spec":{"fenceState":"Unfenced"}}'''
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
+  - {changes: 'kubectl patch networkfences.csiaddons.openshift.io <name> --type merge -p ''{"spec":{"fenceState":"Unfenced"}}''', if: 'if its node is still blocked, and is back and was rebooted'}
   seen: 'rpc error: code = Unknown desc = rados: ret=-11, Resource temporarily unavailable: "rbd_support module is not ready, try again"'
   source: https://github.com/ceph/ceph-csi/issues/6142
 
@@ -1886,8 +1941,8 @@ messages:
   cure: 'Apply the SecurityContextConstraints of your Rook release again (operator-openshift.yaml), with the ServiceAccounts of the CSI pods in users. Look which SCC the pod got: a broader one of your own with a higher priority may have taken its place. Then delete the pod.'
   look: ['Object metadata.annotations.openshift\.io/scc', 'Object spec.serviceAccountName']
   run:
-  - '# to add the ServiceAccounts of the CSI pods to users: kubectl edit scc rook-ceph-csi'
-  - '# then: kubectl -n {operator_ns} delete pod <pod>'
+  - {changes: 'kubectl edit scc rook-ceph-csi', if: 'to add the ServiceAccounts of the CSI pods to users'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod>', if: 'then'}
   seen: 'F1129 20:31:08.211363 1 driver.go:110] failed to write ceph configuration file (open /etc/ceph/ceph.conf: permission denied)'
   source: https://github.com/rook/rook/issues/9001
 
@@ -1910,10 +1965,10 @@ messages:
   cure: 'Install kernel 5.4 or later on the node, or take the features off the image with "rbd feature disable": 0x38 stands for object-map, fast-diff and deep-flatten, 0x40 for journaling. For new volumes set imageFeatures: layering in the StorageClass.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - '# if the kernel stays, for the bits 0x38: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> object-map fast-diff deep-flatten'
-  - '# for 0x40, unless the image is mirrored by its journal: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> journaling'
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# for new volumes, with only layering in imageFeatures: kubectl replace --force -f {storageclass}.yaml'
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> object-map fast-diff deep-flatten', if: 'if the kernel stays, for the bits 0x38'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> journaling', if: 'for 0x40, unless the image is mirrored by its journal'}
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'rbd: image csi-vol-1: image uses unsupported features: 0x38'
   source: 'https://github.com/torvalds/linux/blob/master/drivers/block/rbd.c'
 - says: 'ceph filesystem not supported by the system'
@@ -1922,8 +1977,8 @@ messages:
   cure: 'Load it on the node with "modprobe ceph", and write ceph into /etc/modules-load.d/ceph.conf. If it is not found, install the package with the extra modules of the running kernel; after an update of the kernel reboot the node first. Then delete its node plugin pod.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
-  - 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf  # on {node}'
-  - '# when the module is loaded: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)'''
+  - {changes: 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf', on: '{node}'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'when the module is loaded'}
   seen: 'mount error: ceph filesystem not supported by the system'
   source: 'https://github.com/ceph/ceph/blob/main/src/mount/mount.ceph.c'
 
@@ -1933,7 +1988,8 @@ messages:
   means: 'the volume has no file system yet, and none may be made, since the claim or the pod asks for read-only use'
   cure: 'If the claim never held data, make it again with ReadWriteOnce alone in accessModes: with ReadOnlyMany beside it ceph-csi mounts read-only. Remove readOnly: true from the volume in the pod template, if it stands there.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.accessModes']
-  run: ['# if readOnly stands at the volume in the template of the pod: kubectl -n {object_ns} edit {workload}']
+  run:
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if readOnly stands at the volume in the template of the pod'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = cannot mount unformatted disk /dev/rbd1 as we are manipulating it in read-only mode'
   source: 'https://github.com/ceph/ceph-csi/issues/1406'
 - says: 'conflicting SELinux labels of volume {volume}:'
@@ -1942,24 +1998,25 @@ messages:
   cure: 'Give both pods the same level in spec.securityContext.seLinuxOptions. If they must differ, set spec.securityContext.seLinuxChangePolicy: Recursive in the template of every pod that shares the volume. Until then let them run on different nodes.'
   look: ['Object spec.securityContext.seLinuxOptions']
   run:
-  - '# for the same level, in each workload that shares the volume: kubectl -n {object_ns} patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"seLinuxOptions":{"level":"<level>"}}}}}}'''
-  - '# or if they must differ, in each of them: kubectl -n {object_ns} patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"seLinuxChangePolicy":"Recursive"}}}}}'''
+  - {changes: 'kubectl -n {object_ns} patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"seLinuxOptions":{"level":"<level>"}}}}}}''', if: 'for the same level, in each workload that shares the volume'}
+  - {changes: 'kubectl -n {object_ns} patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"seLinuxChangePolicy":"Recursive"}}}}}''', if: 'or if they must differ, in each of them'}
   seen: 'conflicting SELinux labels of volume pvc-1: "system_u:object_r:container_file_t:s0:c1,c2" and "system_u:object_r:container_file_t:s0:c3,c4"'
   source: 'https://kubernetes.io/docs/tasks/configure-pod-container/security-context/'
 - says: 'persistentvolume "{volume}" not found'
   lasts: true
   means: 'PersistentVolume {volume} was deleted, but a claim or a VolumeAttachment still names it'
   cure: 'If a claim names it, make the PersistentVolume again from a backup with the same volumeHandle; the image is still in Ceph if its reclaim policy was Retain. If only a VolumeAttachment names it and no pod uses it, delete that VolumeAttachment.'
-  run: ['# if only a VolumeAttachment names it and no pod uses it: kubectl delete volumeattachment <name>']
+  run:
+  - {disrupts: 'kubectl delete volumeattachment <name>', if: 'if only a VolumeAttachment names it and no pod uses it'}
   seen: 'persistentvolume "pvc-1" not found'
   source: 'https://github.com/keiretsu-labs/kubernetes-manifests/issues/2361'
 - says: 'cannot proceed with mount recovery because NodeStageMountinfo record is missing'
   means: 'the CephFS mount of this volume is dead, mostly since a break of the network, and the driver has no record with which it could renew it'
   cure: 'Scale down all pods on this node that use the volume, so that it is unmounted, then start them again. If the mount stays, drain and reboot the node. Look for the cause in the network between this node and the MDS.'
   run:
-  - '# for each workload that uses the volume on {node}: kubectl -n {claim_ns} scale <workload> --replicas=0'
-  - '# when its pods are gone: kubectl -n {claim_ns} scale <workload> --replicas=<count>'
-  - '# if the mount stays, before the reboot: kubectl drain {node} --ignore-daemonsets'
+  - {disrupts: 'kubectl -n {claim_ns} scale <workload> --replicas=0', if: 'for each workload that uses the volume on {node}'}
+  - {changes: 'kubectl -n {claim_ns} scale <workload> --replicas=<count>', if: 'when its pods are gone'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if the mount stays, before the reboot'}
   seen: 'cephfs: cannot proceed with mount recovery because NodeStageMountinfo record is missing'
   source: 'https://github.com/rook/rook/issues/13818'
 - says: 'ret=-108, Cannot send after transport endpoint shutdown'
@@ -1967,9 +2024,9 @@ messages:
   means: 'Ceph has blocked the address of this CSI pod (blocklist), mostly since a NetworkFence for its node'
   cure: 'Look whether its address is on the blocklist. Take a fence away only when the node is healthy and was rebooted since. Then restart the controller pods of the driver: they keep the broken connection.'
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'
-  - '# if the node is healthy and was rebooted since the fence: kubectl patch networkfences.csiaddons.openshift.io <name> --type merge -p ''{"spec":{"fenceState":"Unfenced"}}'''
-  - '# then: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)'''
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
+  - {changes: 'kubectl patch networkfences.csiaddons.openshift.io <name> --type merge -p ''{"spec":{"fenceState":"Unfenced"}}''', if: 'if the node is healthy and was rebooted since the fence'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then'}
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-108, Cannot send after transport endpoint shutdown'
   source: 'https://github.com/ceph/ceph-csi/issues/6142'
 - says: 'InvalidArgument desc = volume not found'
@@ -1977,8 +2034,8 @@ messages:
   cure: 'Recreate the StorageClass with the name of an existing CephFilesystem in fsName. If the name is right, the operator has not created the file system yet: its status says why.'
   look: ['StorageClass/{storageclass} parameters.fsName']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if the name is wrong, with an existing CephFilesystem in fsName: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if the name is wrong, with an existing CephFilesystem in fsName'}
   seen: 'failed to provision volume with StorageClass "csi-cephfs-sc": rpc error: code = InvalidArgument desc = volume not found'
   source: 'https://github.com/ceph/ceph-csi/issues/3607'
 - says: 'fscID ({id}) not found in Ceph cluster'
@@ -1993,14 +2050,16 @@ messages:
   lasts: true
   means: 'Secret {secret}, from which the passphrase of this encrypted volume comes, has no key {key}'
   cure: 'Add {key} to Secret {secret}. For volumes that exist it must be the very passphrase that they were made with: take it from a backup, and never make up a new one.'
-  run: ['# with the very passphrase of the volumes that exist: kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"{key}":"<passphrase>"}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"{key}":"<passphrase>"}}''', if: 'with the very passphrase of the volumes that exist'}
   seen: 'failed to get passphrase: missing "encryptionPassphrase" in Secret default/storage-encryption-secret'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/kms/secretskms.go'
 - says: 'failed fetching token from {tenant}/{secret}:'
   lasts: true
   means: 'Secret {secret} with the Vault token, which every namespace with encrypted volumes needs, cannot be read in namespace {tenant}'
   cure: 'Create Secret {secret} in namespace {tenant} with the Vault token under the key token. The volume is tried again by itself.'
-  run: ['# if the Secret does not exist: kubectl -n {tenant} create secret generic {secret} --from-literal=token=<vault token>']
+  run:
+  - {changes: 'kubectl -n {tenant} create secret generic {secret} --from-literal=token=<vault token>', if: 'if the Secret does not exist'}
   seen: 'failed fetching token from default/ceph-csi-kms-token: secrets "ceph-csi-kms-token" not found'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/kms/vault_tokens.go'
 - says: 'failed to dial kmip connection endpoint'
@@ -2008,8 +2067,8 @@ messages:
   means: 'the CSI pod cannot open a TLS connection to the KMIP key server'
   cure: 'Correct KMIP_ENDPOINT and TLS_SERVER_NAME in the key store ConfigMap, and CA_CERT, CLIENT_CERT and CLIENT_KEY in the Secret that KMIP_SECRET_NAME names. Node plugins use the network of the host: it must reach the server too.'
   run:
-  - 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'
-  - '# if a certificate is wrong, for the Secret in KMIP_SECRET_NAME: kubectl -n {operator_ns} edit secret <name>'
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
+  - {changes: 'kubectl -n {operator_ns} edit secret <name>', if: 'if a certificate is wrong, for the Secret in KMIP_SECRET_NAME'}
   seen: 'failed to dial kmip connection endpoint: dial tcp 192.0.2.40:5696: connect: connection refused'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/kms/kmip.go'
 - says: 'filesystem mount {mount} does not support fscrypt'
@@ -2018,8 +2077,8 @@ messages:
   cure: 'Install kernel 6.6 or later on the nodes for encrypted CephFS volumes. For RBD recreate the StorageClass with encryptionType: block, which every kernel can do.'
   look: ['Node status.nodeInfo.kernelVersion', 'StorageClass/{storageclass} parameters.encryptionType']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# for RBD, with block as encryptionType: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for RBD, with block as encryptionType'}
   seen: 'fscrypt: filesystem mount /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount does not support fscrypt'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/util/fscrypt/fscrypt.go'
 - says: 'FUSE mounter does not support encryption'
@@ -2028,10 +2087,10 @@ messages:
   cure: 'Recreate the StorageClass with mounter: kernel or without mounter, and let cephFsClientType of the CephFS Driver be kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true").'
   look: ['StorageClass/{storageclass} parameters.mounter']
   run:
-  - '# up to Rook 1.19 (the node plugins restart, which ends mounts of ceph-fuse): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}'''
-  - '# the same from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}'''
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if mounter is fuse, with kernel there or without it: kubectl replace --force -f {storageclass}.yaml'
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'up to Rook 1.19 (the node plugins restart, which ends mounts of ceph-fuse)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}''', if: 'the same from Rook 1.20'}
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if mounter is fuse, with kernel there or without it'}
   seen: 'FUSE mounter does not support encryption'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/nodeserver.go'
 
@@ -2041,15 +2100,16 @@ messages:
   means: 'VolumeSnapshotContent {content} was made for another VolumeSnapshot than {snapshot}'
   cure: 'Make the VolumeSnapshotContent again with the same snapshotHandle, deletionPolicy: Retain, and the name and namespace of this VolumeSnapshot in spec.volumeSnapshotRef, without uid. First set deletionPolicy of the old one to Retain, so that nothing is deleted in Ceph.'
   run:
-  - 'kubectl patch volumesnapshotcontent {content} --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}'''
-  - 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml'
+  - {changes: 'kubectl patch volumesnapshotcontent {content} --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}'''}
+  - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml'}
   seen: 'Could not bind snapshot nightly and content snapcontent-1, the VolumeSnapshotRef does not match'
   source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go'
 - says: 'cannot add finalizer on claim [{claim}] for snapshot [{snapshot}]: claim is being deleted'
   lasts: true
   means: 'claim {claim} is being deleted, so no snapshot of it can begin'
   cure: 'If its data is still needed, set the reclaim policy of its PersistentVolume to Retain at once; the image then stays in Ceph. Otherwise delete the VolumeSnapshot.'
-  run: ['# if its data is still needed, at once, for the volume of {claim}: kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''']
+  run:
+  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if its data is still needed, at once, for the volume of {claim}'}
   seen: 'cannot add finalizer on claim [default/data] for snapshot [default/nightly]: claim is being deleted'
   source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go'
 - says: 'the PVC DataSource {claim} is currently being deleted'
@@ -2057,7 +2117,8 @@ messages:
   means: 'claim {claim}, which the new claim copies, is being deleted'
   cure: 'Set the reclaim policy of its PersistentVolume to Retain at once if its data is still needed. Then make the new claim from a VolumeSnapshot or from another claim.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeName']
-  run: ['# if its data is still needed, at once, for the volume of {claim}: kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''']
+  run:
+  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if its data is still needed, at once, for the volume of {claim}'}
   seen: 'error getting handle for DataSource Type PersistentVolumeClaim by Name data-0: the PVC DataSource data-0 is currently being deleted'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
 - says: 'accessing {source_ns}/{source} of {kind} dataSource from {claim_ns}/{claim} isn''t allowed'
@@ -2076,13 +2137,15 @@ messages:
   lasts: true
   means: 'Velero finds no VolumeSnapshotClass that it may use for this volume'
   cure: 'Give the VolumeSnapshotClass whose driver is the provisioner of the StorageClass the label velero.io/csi-volumesnapshot-class: "true". If there is none, create it first from snapshotclass.yaml in deploy/examples/csi/rbd or cephfs of Rook.'
-  run: ['# for the class of this driver: kubectl label volumesnapshotclass <class> --overwrite velero.io/csi-volumesnapshot-class=true']
+  run:
+  - {changes: 'kubectl label volumesnapshotclass <class> --overwrite velero.io/csi-volumesnapshot-class=true', if: 'for the class of this driver'}
   seen: 'failed to get volumesnapshotclass for provisioner rook-ceph.rbd.csi.ceph.com, ensure that the desired volumesnapshot class has the velero.io/csi-volumesnapshot-class label'
   source: 'https://github.com/vmware-tanzu/velero/issues/5750'
 - says: 'fail to wait VolumeSnapshot change to Ready'
   means: 'a snapshot was not ready in the time that Velero waits, ten minutes by default'
   cure: 'Read the error in the status of the VolumeSnapshot and of its content, and cure that; without any status the snapshot-controller does not run. Only if the snapshot does get ready later, raise csiSnapshotTimeout of the backup or schedule.'
-  run: ['# only if the snapshot does get ready later: kubectl -n <namespace> patch schedules.velero.io <name> --type merge -p ''{"spec":{"template":{"csiSnapshotTimeout":"30m"}}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch schedules.velero.io <name> --type merge -p ''{"spec":{"template":{"csiSnapshotTimeout":"30m"}}}''', if: 'only if the snapshot does get ready later'}
   seen: 'level=error msg="fail to wait VolumeSnapshot change to Ready: timed out waiting for the condition"'
   source: 'https://github.com/velero-io/velero/issues/5413'
 
@@ -2091,7 +2154,8 @@ messages:
   lasts: true
   means: 'claim {claim} is ReadWriteOnce, so its virtual machine cannot move to another node while it runs'
   cure: 'Clone the disk into a claim with ReadWriteMany and volumeMode: Block of the same RBD StorageClass, and let the machine use that. Until then shut the machine down before you drain its node.'
-  run: ['# until then, before its node is drained: virtctl -n <namespace> stop <machine>']
+  run:
+  - {disrupts: 'virtctl -n <namespace> stop <machine>', if: 'until then, before its node is drained'}
   seen: 'cannot migrate VMI: PVC vm-disk is not shared, live migration requires that all PVCs must be shared (using ReadWriteMany access mode)'
   source: 'https://kubevirt.io/user-guide/compute/live_migration/'
 - says: 'virtual image size {size} is larger than the reported available storage {free}.'
@@ -2104,7 +2168,8 @@ messages:
   lasts: true
   means: 'the DataVolume names no StorageClass, and the cluster has no default one'
   cure: 'Name one in spec.storage.storageClassName of the DataVolume, best of RBD. Or give a StorageClass the annotation storageclass.kubernetes.io/is-default-class: "true"; the DataVolume then goes on by itself.'
-  run: ['# to make a class the default: kubectl annotate storageclass <class> --overwrite storageclass.kubernetes.io/is-default-class=true']
+  run:
+  - {changes: 'kubectl annotate storageclass <class> --overwrite storageclass.kubernetes.io/is-default-class=true', if: 'to make a class the default'}
   seen: 'PVC spec is missing accessMode and no storageClass to choose profile'
   source: 'https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/controller/datavolume/util.go'
 
@@ -2115,8 +2180,8 @@ messages:
   cure: 'Set deployCsiAddons: true in the Driver resource (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "true"). If the containers run, the CSIAddonsNodes must say Connected; if not, let the controller reach port 9070 of the CSI pods.'
   look: ['Pods {operator_ns} app={driver}-ctrlplugin']
   run:
-  - '# up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}'''
-  - '# from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"deployCsiAddons":true}}'''
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'from Rook 1.20'}
   seen: '"error": "no connections for driver: rook-ceph.rbd.csi.ceph.com"'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/issues/380'
 - says: 'no connections for driver:'
@@ -2125,7 +2190,8 @@ messages:
   lasts: true
   means: 'CSI_ENABLE_CSIADDONS is off, so the CSI pods run without the container csi-addons'
   cure: 'Set CSI_ENABLE_CSIADDONS to "true" in ConfigMap rook-ceph-operator-config. The CSI pods then restart with that container.'
-  run: ['# unless ceph-fuse or rbd-nbd is in use (the node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS = true']
   seen: '"error": "no connections for driver: rook-ceph.rbd.csi.ceph.com"'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/issues/380'
@@ -2134,23 +2200,25 @@ messages:
   means: 'no pod has the volume mounted, and the controller of {driver} cannot free space of such volumes'
   cure: 'Run the ReclaimSpaceJob again while a pod uses the claim. CephFS volumes need none: remove the annotation reclaimspace.csiaddons.openshift.io/schedule from their claims, namespaces or StorageClass.'
   run:
-  - '# for CephFS, if the claim has the annotation: kubectl -n {claim_ns} annotate pvc {claim} reclaimspace.csiaddons.openshift.io/schedule-'
-  - '# if its namespace has it, and no RBD claim there needs it: kubectl annotate namespace {claim_ns} reclaimspace.csiaddons.openshift.io/schedule-'
-  - '# if its StorageClass has it: kubectl annotate storageclass {storageclass} reclaimspace.csiaddons.openshift.io/schedule-'
+  - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} reclaimspace.csiaddons.openshift.io/schedule-', if: 'for CephFS, if the claim has the annotation'}
+  - {changes: 'kubectl annotate namespace {claim_ns} reclaimspace.csiaddons.openshift.io/schedule-', if: 'if its namespace has it, and no RBD claim there needs it'}
+  - {changes: 'kubectl annotate storageclass {storageclass} reclaimspace.csiaddons.openshift.io/schedule-', if: 'if its StorageClass has it'}
   seen: 'leading controller for driver "rook-ceph.cephfs.csi.ceph.com" does not support ReclaimSpace_OFFLINE'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/reclaimspacejob_controller.go'
 - says: 'for driver "{driver}" does not support VolumeReplication'
   lasts: true
   means: 'the CSI-Addons container that leads for {driver} does not offer replication, which Ceph has for RBD volumes only'
   cure: 'Delete the VolumeReplication if its claim is of CephFS, and protect that volume with snapshots or a backup. For RBD use the release of CSI-Addons that fits your ceph-csi.'
-  run: ['# only if its claim is of CephFS: kubectl -n <namespace> delete volumereplication <name>']
+  run:
+  - {disrupts: 'kubectl -n <namespace> delete volumereplication <name>', if: 'only if its claim is of CephFS'}
   seen: 'leading CSIAddonsNode "node-1" for driver "rook-ceph.cephfs.csi.ceph.com" does not support VolumeReplication'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/volumereplication_controller.go'
 - says: 'block-mode space reclaim is not supported'
   lasts: true
   means: 'the volume is a raw block device in use, and only the program that uses it knows which space is free'
   cure: 'Free the space from inside, for example with fstrim in the virtual machine. Or run the ReclaimSpaceJob while no pod uses the claim.'
-  run: ['# inside the virtual machine: fstrim -av']
+  run:
+  - {changes: 'fstrim -av', on: 'the client', if: 'inside the virtual machine'}
   seen: 'rpc error: code = Unimplemented desc = block-mode space reclaim is not supported'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/reclaimspace.go'
 - says: 'secondary image status is up=false'
@@ -2165,16 +2233,17 @@ messages:
   means: 'the Driver resource is called {driver}, but its name must end in rbd.csi.ceph.com, cephfs.csi.ceph.com or another kind that the operator knows'
   cure: 'Make the Driver again under a valid name, such as rook-ceph.rbd.csi.ceph.com, and delete the wrong one. StorageClasses name it as provisioner.'
   run:
-  - 'kubectl -n {operator_ns} get drivers.csi.ceph.io {driver} -o yaml > driver.yaml'
-  - '# with a valid name in the file: kubectl create -f driver.yaml'
-  - '# then: kubectl -n {operator_ns} delete drivers.csi.ceph.io {driver}'
+  - {reads: 'kubectl -n {operator_ns} get drivers.csi.ceph.io {driver} -o yaml > driver.yaml'}
+  - {changes: 'kubectl create -f driver.yaml', if: 'with a valid name in the file'}
+  - {disrupts: 'kubectl -n {operator_ns} delete drivers.csi.ceph.io {driver}', if: 'then'}
   seen: 'invalid driver name rook-ceph.rdb.csi.ceph.com'
   source: 'https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/driver_controller.go'
 - says: 'VAC "{class}" does not exist'
   lasts: true
   means: 'the claim names VolumeAttributesClass {class}, which does not exist'
   cure: 'Create VolumeAttributesClass {class}, or remove volumeAttributesClassName from the claim.'
-  run: ['# if the claim needs no such class: kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"volumeAttributesClassName":null}}''']
+  run:
+  - {changes: 'kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"volumeAttributesClassName":null}}''', if: 'if the claim needs no such class'}
   seen: 'VAC "gold" does not exist.'
   source: 'https://github.com/kubernetes-csi/external-resizer/blob/master/pkg/modifycontroller/modify_volume.go'
 
@@ -2187,8 +2256,8 @@ messages:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'
-  - '# if the image is listed there: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore {pool}/<id>'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore {pool}/<id>', if: 'if the image is listed there'}
   seen: 'rpc error: code = Internal desc = Failed as image not found (internal RBD image not found: rbd: ret=-2, No such file or directory)'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/rbd_util.go'
 - says: 'No such file or directory: "error in open /volumes/'
@@ -2196,7 +2265,8 @@ messages:
   means: 'CephFS has no folder for the subvolume group that the CSI driver is told to use, often since a path was written where its name belongs'
   cure: 'Write only the name of the subvolume group, such as csi, into the configuration of the driver (subvolumeGroup), not /volumes/csi. With Rook create the CephFilesystemSubVolumeGroup and use its status.info.clusterID in the StorageClass.'
   look: ['StorageClass/{storageclass} parameters.clusterID']
-  run: ['# for ceph-csi without Rook, to correct subvolumeGroup: kubectl -n {operator_ns} edit configmap ceph-csi-config']
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config', if: 'for ceph-csi without Rook, to correct subvolumeGroup'}
   seen: 'rpc error: code = Internal desc = rados: ret=-2, No such file or directory: "error in open /volumes/_/volumes/kube"'
   source: 'https://github.com/ceph/ceph-csi/issues/3428'
 - says: 'mount: stale NFS file handle'
@@ -2204,8 +2274,8 @@ messages:
   means: 'the folder behind this mount was deleted or its server replaced while the volume was mounted on this node'
   cure: 'Delete all pods on this node that use the volume, so that it is mounted anew; a new pod alone gets the old mount again. If the mount stays, drain and reboot the node.'
   run:
-  - '# for all pods on {node} that use the volume: kubectl -n {claim_ns} delete pod <pods>'
-  - '# if the mount stays, before the reboot: kubectl drain {node} --ignore-daemonsets'
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'for all pods on {node} that use the volume'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if the mount stays, before the reboot'}
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : applyFSGroup failed for vol 1: lstat /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: stale NFS file handle'
   source: 'https://github.com/kubernetes-csi/csi-driver-nfs/issues/927'
 - says: 'cephcsi: error while loading shared libraries: {library}:'
@@ -2214,8 +2284,8 @@ messages:
   cure: 'Remove the image on the node with "crictl rmi", then delete the pod, so that it is pulled again. If it comes back, look at the disk of the container runtime.'
   look: ['Object spec.containers.*.image']
   run:
-  - '# for the image of ceph-csi: crictl rmi <image>  # on {node}'
-  - '# then: kubectl -n {operator_ns} delete pod <pod>'
+  - {changes: 'crictl rmi <image>', on: '{node}', if: 'for the image of ceph-csi'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod>', if: 'then'}
   seen: '/usr/local/bin/cephcsi: error while loading shared libraries: librados.so.2: cannot open shared object file: No such file or directory'
   source: 'https://github.com/rook/rook/issues/10609'
 
@@ -2225,9 +2295,9 @@ messages:
   means: 'the Ceph user in the secret of the VolumeSnapshotClass lacks rights that snapshots need, though they suffice to make volumes'
   cure: 'For RBD give it mon "profile rbd", and "profile rbd pool=<pool>" for mgr and osd, with "ceph auth caps"; osd "allow *" for one pool is not enough, and often lets only the first snapshot through. Then restart the provisioner pods, which keep the old rights.'
   run:
-  - '# for the rights of the user: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>'
-  - '# for RBD, repeating those for other pools: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''profile rbd pool={pool}'' osd ''profile rbd pool={pool}'''
-  - '# then: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)'''
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the rights of the user'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''profile rbd pool={pool}'' osd ''profile rbd pool={pool}''', if: 'for RBD, repeating those for other pools'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'then'}
   seen: 'Failed to check and update snapshot content: failed to take snapshot of the volume 0001-0009-rook-ceph-1: "rpc error: code = Internal desc = rbd: ret=-1, Operation not permitted"'
   source: 'https://github.com/ceph/ceph-csi/issues/6179'
 - says: 'failed to create rbd image: rbd: ret=-1, Operation not permitted'
@@ -2236,9 +2306,9 @@ messages:
   cure: 'Give the user osd "profile rbd pool=<pool>" with "ceph auth caps", which replaces all rights at once; add namespace=<name> if it works in a RADOS namespace. In a configuration of your own radosNamespace must stand under rbd: ceph-csi 3.10 and later ignore it anywhere else. Then restart the provisioner pods.'
   look: ['StorageClass/{storageclass} parameters.pool', 'StorageClass/{storageclass} parameters.clusterID']
   run:
-  - '# for the rights of the user: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>'
-  - '# repeating the other rights that it has: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd pool={pool}'''
-  - '# then: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)'''
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the rights of the user'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd pool={pool}''', if: 'repeating the other rights that it has'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'then'}
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-1, Operation not permitted'
   source: 'https://github.com/ceph/ceph-csi/issues/4388'
 - says: '--id client.{user}'
@@ -2246,7 +2316,8 @@ messages:
   means: 'the CSI secret has the Ceph user as client.{user}, and ceph-csi puts client. before it once more'
   cure: 'Write only {user} into userID of the secret (adminID in those of old CephFS drivers), without a line break at its end. The volume is tried again by itself.'
   look: ['PersistentVolume/{pv} spec.csi.nodeStageSecretRef']
-  run: ['# for the secret that the StorageClass names: kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userID":"{user}"}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userID":"{user}"}}''', if: 'for the secret that the StorageClass names'}
   seen: 'an error (exit status 1) occurred while running rbd args: [--id client.admin -m 192.0.2.5:6789 --keyfile=***stripped*** map kube/csi-vol-1 --device-type krbd]'
   source: 'https://github.com/ceph/ceph-csi/issues/996'
 - says: '-o name=client.{user},secret'
@@ -2254,14 +2325,16 @@ messages:
   means: 'the CSI secret has the Ceph user as client.{user}, and ceph-csi puts client. before it once more'
   cure: 'Write only {user} into userID of the secret (adminID in those of old CephFS drivers), without a line break at its end. The volume is tried again by itself.'
   look: ['PersistentVolume/{pv} spec.csi.nodeStageSecretRef']
-  run: ['# for the secret that the StorageClass names: kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userID":"{user}"}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userID":"{user}"}}''', if: 'for the secret that the StorageClass names'}
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 192.0.2.5:6789:/volumes/csi/csi-vol-1/2 /var/lib/kubelet/plugins/kubernetes.io/csi/cephfs.csi.ceph.com/3/globalmount -o name=client.admin,secretfile=/tmp/csi/keys/keyfile-4,mds_namespace=cephfs,_netdev] stderr: mount error 13 = Permission denied'
   source: 'https://github.com/ceph/ceph-csi/issues/996'
 - says: 'couldn''t find entity name: client.client.{user}'
   lasts: true
   means: 'a client of Ceph, mostly the CSI driver, logs in as client.client.{user}: its secret has the user with client. before the name, which is added once more'
   cure: 'Write only {user} into userID of the CSI secret that the StorageClass names. The volume is tried again by itself.'
-  run: ['# for the secret that the StorageClass names: kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"{user}"}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"{user}"}}''', if: 'for the secret that the StorageClass names'}
   seen: 'cephx server client.client.kubernetes: couldn''t find entity name: client.client.kubernetes'
   source: 'https://github.com/ceph/ceph/blob/main/src/auth/cephx/CephxServiceHandler.cc'
 - says: 'rejected us (non-allowable root ''{path}'')'
@@ -2269,8 +2342,8 @@ messages:
   means: 'the Ceph user may not mount {path}: its rights on the MDS end in another folder'
   cure: 'Give the user in the message mds "allow rw path=/volumes/csi", or "allow rw", with "ceph auth caps", which replaces all rights at once. Rook''s own user client.csi-cephfs-node has them.'
   run:
-  - '# for the rights of the user: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>'
-  - '# repeating the other rights that it has: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''allow r'' mgr ''allow rw'' mds ''allow rw path=/volumes/csi'' osd ''allow rw tag cephfs *=*'''
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the rights of the user'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''allow r'' mgr ''allow rw'' mds ''allow rw path=/volumes/csi'' osd ''allow rw tag cephfs *=*''', if: 'repeating the other rights that it has'}
   seen: 'client.6071113 mds.0 rejected us (non-allowable root ''/volumes/csi/csi-vol-1'')'
   source: 'https://github.com/rook/rook/issues/4494'
 
@@ -2281,8 +2354,8 @@ messages:
   means: 'the volume or snapshot was made by hand: its handle is not one of ceph-csi, so the driver can mount it, but not delete, enlarge or copy it'
   cure: 'Set persistentVolumeReclaimPolicy: Retain in such a PersistentVolume; look after its image in Ceph itself, for example with "rbd resize". If the object hangs in Terminating and no pod uses it, remove its finalizer external-provisioner.volume.kubernetes.io/finalizer; the data stays in Ceph.'
   run:
-  - 'kubectl patch pv {object} -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''
-  - '# if it hangs in Terminating and no pod uses it: kubectl patch pv {object} -p ''{"metadata":{"$deleteFromPrimitiveList/finalizers":["external-provisioner.volume.kubernetes.io/finalizer"]}}'''
+  - {changes: 'kubectl patch pv {object} -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
+  - {changes: 'kubectl patch pv {object} -p ''{"metadata":{"$deleteFromPrimitiveList/finalizers":["external-provisioner.volume.kubernetes.io/finalizer"]}}''', if: 'if it hangs in Terminating and no pod uses it'}
   seen: 'rpc error: code = Internal desc = invalid VolumeID: error decoding volume ID (failed to decode CSI identifier, string underflow) (my-image)'
   source: 'https://github.com/ceph/ceph-csi/issues/6489'
 - says: 'failed to decode CSI identifier'
@@ -2291,8 +2364,8 @@ messages:
   cure: 'Set persistentVolumeReclaimPolicy: Retain in such a PersistentVolume; look after its image in Ceph itself, for example with "rbd resize". If the object hangs in Terminating and no pod uses it, remove its finalizer external-provisioner.volume.kubernetes.io/finalizer; the data stays in Ceph.'
   look: ['PersistentVolume/{pv} spec.csi.volumeHandle', 'PersistentVolume/{pv} spec.persistentVolumeReclaimPolicy']
   run:
-  - '# for a volume that was made by hand: kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''
-  - '# then, if it hangs in Terminating and no pod uses it: kubectl patch pv {pv} -p ''{"metadata":{"$deleteFromPrimitiveList/finalizers":["external-provisioner.volume.kubernetes.io/finalizer"]}}'''
+  - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'for a volume that was made by hand'}
+  - {changes: 'kubectl patch pv {pv} -p ''{"metadata":{"$deleteFromPrimitiveList/finalizers":["external-provisioner.volume.kubernetes.io/finalizer"]}}''', if: 'then, if it hangs in Terminating and no pod uses it'}
   seen: 'rpc error: code = Internal desc = invalid VolumeID: error decoding volume ID (failed to decode CSI identifier, string underflow) (my-image)'
   source: 'https://github.com/ceph/ceph-csi/issues/6489'
 - says: 'RBD image has snapshots (error deleting image from trash)'
@@ -2300,15 +2373,16 @@ messages:
   means: 'a deleted volume lies in the trash of its pool and cannot go, as its image still has snapshots'
   cure: 'Delete the VolumeSnapshots of this volume if nobody needs them. Find snapshots that were made without Kubernetes with "rbd snap ls --all --image-id <id> -p <pool>", and remove only those that nobody needs. The mgr then deletes the image by itself.'
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'
-  - '# with the pool and the id of the image in that task: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all --image-id <id> -p <pool>'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all --image-id <id> -p <pool>', if: 'with the pool and the id of the image in that task'}
   seen: '[rbd_support ERROR root] execute_task: [errno 39] RBD image has snapshots (error deleting image from trash)'
   source: 'https://github.com/ceph/ceph-csi/issues/3416'
 - says: 'volume deletion failed{...}rbd: ret=-95, Operation not supported'
   lasts: true
   means: 'the Ceph cluster is too old for this ceph-csi: it has no trash for RBD images'
   cure: 'Upgrade Ceph to a release that this ceph-csi supports; the deletion is then repeated by itself. Until then set the reclaim policy of the volume to Retain.'
-  run: ['# until Ceph is upgraded: kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''']
+  run:
+  - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'until Ceph is upgraded'}
   seen: 'volume deletion failed: rpc error: code = Internal desc = rbd: ret=-95, Operation not supported'
   source: 'https://github.com/ceph/ceph-csi/issues/3699'
 - says: 'ret=-28, No space left on device'
@@ -2323,15 +2397,16 @@ messages:
   cure: 'Raise spec.quotas of the CephBlockPool, or spec.quota of the CephFilesystemSubVolumeGroup, or free space below it by deleting claims that nobody needs.'
   look: ['CephBlockPool/{pool} spec.quotas']
   run:
-  - '# for the quota of a pool: kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"quotas":{"maxSize":"<size>"}}}'''
-  - '# for the quota of a subvolume group: kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":"<size>"}}'''
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"quotas":{"maxSize":"<size>"}}}''', if: 'for the quota of a pool'}
+  - {changes: 'kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":"<size>"}}''', if: 'for the quota of a subvolume group'}
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-122, Disk quota exceeded'
   source: 'https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst'
 - says: 'error calling ceph_mount: Connection timed out'
   means: 'the mgr makes the volumes of CephFS, and it gets no answer from the MDS of the filesystem'
   cure: 'Bring the rook-ceph-mds pods to Ready, so that "ceph fs status" shows an active MDS. If there is one, let another mgr take over with "ceph mgr fail". The claim is tried again by itself.'
   look: ['Pods {ns} app=rook-ceph-mds']
-  run: ['# if an MDS is active: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail']
+  run:
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'if an MDS is active'}
   seen: 'rados: ret=-22, Invalid argument: "Traceback (most recent call last): cephfs.Error: error calling ceph_mount: Connection timed out [Errno 110]"'
   source: 'https://github.com/rook/rook/issues/7156'
 - says: 'error calling ceph_mount: Connection timed'
@@ -2347,16 +2422,17 @@ messages:
   cure: 'Make the StorageClass again with one of the data pools of the filesystem in parameter pool (Rook names them <filesystem>-<name> or <filesystem>-data0), or without pool. Pending claims follow when they are made again.'
   look: ['StorageClass/{storageclass} parameters.pool']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with a data pool of the filesystem in pool, or without pool: kubectl replace --force -f {storageclass}.yaml'
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with a data pool of the filesystem in pool, or without pool'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls'}
   seen: 'exit status 22: Error EINVAL: Traceback (most recent call last): InvalidValue: [Errno 22] error in setxattr'
   source: 'https://github.com/rook/rook/issues/4012'
 - says: 'operation with given id {id} already exists'
   weak: true
   means: 'another request still works on the same volume or snapshot'
   cure: 'Wait: the request is repeated by itself. If it stays for many minutes, look at the health of Ceph first, then restart the controller pods of the driver, so that they drop the hanging request.'
-  run: ['# if it stays for many minutes and Ceph is well: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'if it stays for many minutes and Ceph is well'}
   seen: 'rpc error: code = Aborted desc = a Clone operation with given id 0001-0009-rook-ceph-0000000000000001-1111 already exists'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/util/idlocker.go'
 - says: 'failed, volume is orphaned'
@@ -2370,9 +2446,9 @@ messages:
   means: 'the mount of {volume} on this node is dead: its ceph-fuse process ended, mostly because the node plugin pod was restarted'
   cure: 'Delete the application pods that use the volume on this node; they mount it again. Use the kernel client to avoid it: cephFsClientType kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true").'
   run:
-  - '# for each pod on {node} that uses the volume: kubectl -n {claim_ns} delete pod <pod>'
-  - '# to avoid it, up to Rook 1.19 (the node plugins restart, which ends other mounts of ceph-fuse): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}'''
-  - '# the same from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}'''
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'for each pod on {node} that uses the volume'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'to avoid it, up to Rook 1.19 (the node plugins restart, which ends other mounts of ceph-fuse)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}''', if: 'the same from Rook 1.20'}
   seen: 'error while creating mount source path ''/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount'': mkdir /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: file exists'
   source: 'https://github.com/ceph/ceph-csi/pull/2634'
 - says: 'feature {feature} requires rbd-nbd for mounter'
@@ -2381,8 +2457,8 @@ messages:
   cure: 'Recreate the StorageClass without {feature}. Only if you need it, set mounter: rbd-nbd there instead; the nodes then need the kernel module nbd.'
   look: ['StorageClass/{storageclass} parameters.imageFeatures']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# without {feature} in imageFeatures: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'without {feature} in imageFeatures'}
   seen: 'rpc error: code = InvalidArgument desc = feature journaling requires rbd-nbd for mounter'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/rbd_util.go'
 - says: 'multi-node space reclaim is not supported'
@@ -2390,8 +2466,8 @@ messages:
   means: 'the volume may be mounted on several nodes at once, and space of such volumes cannot be given back by the driver'
   cure: 'Free the space from inside with fstrim, in the pod or the virtual machine. Remove the annotation reclaimspace.csiaddons.openshift.io/schedule from such claims, so that no more jobs fail.'
   run:
-  - 'kubectl -n {claim_ns} annotate pvc {claim} reclaimspace.csiaddons.openshift.io/schedule-'
-  - '# inside the pod or the virtual machine: fstrim -v <mount point>'
+  - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} reclaimspace.csiaddons.openshift.io/schedule-'}
+  - {changes: 'fstrim -v <mount point>', on: 'the client', if: 'inside the pod or the virtual machine'}
   seen: 'rpc error: code = Unimplemented desc = multi-node space reclaim is not supported'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/reclaimspace.go'
 - says: 'creating read-only clone from a snapshot-backed volume is not supported'
@@ -2405,7 +2481,8 @@ messages:
   means: 'the name of the CSI driver is too long: it begins with the namespace of the operator'
   cure: 'Give the driver a shorter prefix before you make volumes, which keep its name: CSI_DRIVER_NAME_PREFIX in ConfigMap rook-ceph-operator-config, from Rook 1.20 the name of the Driver. Write the new name as provisioner into the StorageClasses.'
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_DRIVER_NAME_PREFIX']
-  run: ['# up to Rook 1.19, before any volume is made: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_DRIVER_NAME_PREFIX":"<prefix>"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_DRIVER_NAME_PREFIX":"<prefix>"}}''', if: 'up to Rook 1.19, before any volume is made'}
   seen: 'driver name length should be less than 63 chars'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/util/util.go'
 - says: 'Module nvme_{module} not found in directory'
@@ -2414,8 +2491,8 @@ messages:
   cure: 'On Talos and other systems that have it built in, upgrade ceph-csi beyond 3.16.1, which gives up there. On others install the package with the extra modules of the running kernel, then delete the node plugin pod.'
   look: ['Node status.nodeInfo.kernelVersion', 'Node status.nodeInfo.osImage']
   run:
-  - '# on Ubuntu: apt-get install linux-modules-extra-$(uname -r)  # on {node}'
-  - '# then: kubectl -n {operator_ns} delete pod <node plugin pod>'
+  - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then'}
   seen: 'modprobe: FATAL: Module nvme_tcp not found in directory /lib/modules/6.18.9-talos'
   source: 'https://github.com/ceph/ceph-csi/issues/6158'
 
@@ -2425,8 +2502,8 @@ messages:
   means: 'csi-attacher may not write down that a volume is attached, so the pods wait for it'
   cure: 'Apply common.yaml of the very release of Rook that runs, or upgrade its chart. For a ceph-csi of its own allow patch on volumeattachments/status (storage.k8s.io) in the ClusterRole of the provisioner. The pods go on by themselves.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml'
-  - '# for a ceph-csi of its own, to allow patch on volumeattachments/status: kubectl edit clusterrole <role of the provisioner>'
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {changes: 'kubectl edit clusterrole <role of the provisioner>', if: 'for a ceph-csi of its own, to allow patch on volumeattachments/status'}
   seen: 'failed to mark as attached: volumeattachments.storage.k8s.io "csi-1" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot patch resource "volumeattachments/status" in API group "storage.k8s.io" at the cluster scope'
   source: 'https://github.com/rook/rook/issues/6457'
 - says: 'cannot patch resource "volumesnapshotcontents'
@@ -2434,16 +2511,17 @@ messages:
   means: 'csi-snapshotter or the snapshot-controller is newer than its ClusterRole and may not patch VolumeSnapshotContents, so no snapshot gets ready'
   cure: 'Allow patch on volumesnapshotcontents and volumesnapshotcontents/status (snapshot.storage.k8s.io) in the ClusterRole of the ServiceAccount that the message names, best by applying the roles of the release that runs.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml'
-  - '# the same if the ServiceAccount begins with ceph-csi-: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# for any other installation: kubectl edit clusterrole <role of the service account>'
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same if the ServiceAccount begins with ceph-csi-'}
+  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation'}
   seen: 'failed to add VolumeSnapshotBeingCreated annotation on the content snapcontent-1: "snapshot controller failed to update snapcontent-1 on API server: volumesnapshotcontents.snapshot.storage.k8s.io \"snapcontent-1\" is forbidden: User \"system:serviceaccount:ceph-csi:csi-provisioner\" cannot patch resource \"volumesnapshotcontents\" in API group \"snapshot.storage.k8s.io\" at the cluster scope"'
   source: 'https://github.com/kubernetes/cloud-provider-openstack/issues/2001'
 - says: 'cannot list resource "volumeattributesclasses"'
   weak: true
   means: 'the side container wants to read VolumeAttributesClasses, which its ClusterRole does not allow; csi-resizer still enlarges volumes, but csi-provisioner waits'
   cure: 'Upgrade the chart ceph-csi-drivers beyond 1.0.1, or apply csi-operator.yaml of the newest patch release of Rook. Or allow get, list and watch on volumeattributesclasses (storage.k8s.io) in the ClusterRole of the ServiceAccount in the message.'
-  run: ['# until the upgrade, to allow get, list and watch on volumeattributesclasses: kubectl edit clusterrole <role of the service account>']
+  run:
+  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'until the upgrade, to allow get, list and watch on volumeattributesclasses'}
   seen: '"Failed to watch" err="failed to list *v1.VolumeAttributesClass: volumeattributesclasses.storage.k8s.io is forbidden: User \"system:serviceaccount:rook-ceph:ceph-csi-rbd-ctrlplugin-sa\" cannot list resource \"volumeattributesclasses\" in API group \"storage.k8s.io\" at the cluster scope"'
   source: 'https://github.com/ceph/ceph-csi-operator/issues/495'
 - says: 'cannot list resource "csinodes"'
@@ -2451,8 +2529,8 @@ messages:
   means: 'the side container wants to read the CSINodes, which its ClusterRole does not allow, and handles no volume until it can'
   cure: 'Allow get, list and watch on csinodes (storage.k8s.io) and nodes in the ClusterRole of the ServiceAccount in the message: apply common.yaml of the release of Rook that runs, or take a newer chart of ceph-csi than 3.12.1. The claims go on by themselves.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml'
-  - '# for any other installation: kubectl edit clusterrole <role of the service account>'
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation'}
   seen: 'failed to list *v1.CSINode: csinodes.storage.k8s.io is forbidden: User "system:serviceaccount:ceph-csi-rbd:ceph-csi-rbd-provisioner" cannot list resource "csinodes" in API group "storage.k8s.io" at the cluster scope'
   source: 'https://github.com/ceph/ceph-csi/issues/4800'
 - says: 'failed to get target node: nodes "{node_name}" is forbidden'
@@ -2460,16 +2538,16 @@ messages:
   means: 'the provisioner may not read nodes, as it must for a StorageClass with volumeBindingMode: WaitForFirstConsumer'
   cure: 'Allow get on nodes in the ClusterRole of the provisioner: apply common.yaml of the newest patch release of Rook, or upgrade its chart (1.10.11 lacks this right for CephFS). The claim is tried again by itself.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm, for the newest patch release of {rook}: kubectl apply -f https://raw.githubusercontent.com/rook/rook/<release>/deploy/examples/common.yaml'
-  - '# or to add the right by hand: kubectl edit clusterrole <role of the provisioner>'
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/<release>/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm, for the newest patch release of {rook}'}
+  - {changes: 'kubectl edit clusterrole <role of the provisioner>', if: 'or to add the right by hand'}
   seen: 'error syncing claim "1": failed to get target node: nodes "worker-1" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-cephfs-provisioner-sa" cannot get resource "nodes" in API group "" at the cluster scope'
   source: 'https://github.com/rook/rook/issues/11694'
 - says: 'failed to provision volume{...}cannot update resource "persistentvolumeclaims"'
   means: 'the provisioner may not mark the claim that is being copied as in use'
   cure: 'Allow update on persistentvolumeclaims in the ClusterRole of the provisioner: apply common.yaml of the newest patch release of Rook, or upgrade its chart. The copy is tried again by itself.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm, for the newest patch release of {rook}: kubectl apply -f https://raw.githubusercontent.com/rook/rook/<release>/deploy/examples/common.yaml'
-  - '# or to add the right by hand: kubectl edit clusterrole <role of the provisioner>'
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/<release>/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm, for the newest patch release of {rook}'}
+  - {changes: 'kubectl edit clusterrole <role of the provisioner>', if: 'or to add the right by hand'}
   seen: 'failed to provision volume with StorageClass "rook-cephfs": persistentvolumeclaims "data" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-cephfs-provisioner-sa" cannot update resource "persistentvolumeclaims" in API group "" in the namespace "default"'
   source: 'https://github.com/rook/rook/pull/11468'
 - says: 'cannot create resource "serviceaccounts/token"'
@@ -2477,9 +2555,9 @@ messages:
   means: 'the pod may not ask for a token of the ServiceAccount with which it fetches the keys of encrypted volumes'
   cure: 'Allow create on serviceaccounts/token in the ClusterRole of the ServiceAccount in the message, best by applying the roles of the release that runs. Provisioner and node plugin both need it.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml'
-  - '# the same if the ServiceAccount begins with ceph-csi-: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# for any other installation: kubectl edit clusterrole <role of the service account>'
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same if the ServiceAccount begins with ceph-csi-'}
+  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation'}
   seen: 'serviceaccounts "ceph-csi-vault-sa" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot create resource "serviceaccounts/token" in API group "" in the namespace "tenant"'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/deploy/rbd/kubernetes/csi-provisioner-rbac.yaml'
 
@@ -2490,8 +2568,8 @@ messages:
   cure: 'Write labels such as kubernetes.io/hostname and topology.kubernetes.io/zone into spec.csi.readAffinity.crushLocationLabels of the CephCluster, or switch readAffinity off there. Later releases of Rook fill them in.'
   look: ['CephCluster spec.csi.readAffinity']
   run:
-  - 'kubectl -n {ns} patch cephcluster {cluster} --type json -p ''[{"op":"add","path":"/spec/csi/readAffinity/crushLocationLabels","value":["kubernetes.io/hostname","topology.kubernetes.io/zone"]}]'''
-  - '# or to do without it: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"readAffinity":{"enabled":false}}}}'''
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type json -p ''[{"op":"add","path":"/spec/csi/readAffinity/crushLocationLabels","value":["kubernetes.io/hostname","topology.kubernetes.io/zone"]}]'''}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"readAffinity":{"enabled":false}}}}''', if: 'or to do without it'}
   seen: 'CephConnection.csi.ceph.io "rook-ceph" is invalid: spec.readAffinity.crushLocationLabels: Required value'
   source: 'https://github.com/rook/rook/issues/16365'
 - says: 'spec.template.spec.volumes[{number}].name: Duplicate value: "{volume}"'
@@ -2499,8 +2577,8 @@ messages:
   means: 'the settings add volume {volume}, but the operator mounts one of that name itself, and Kubernetes takes a name only once'
   cure: 'Upgrade Rook with its ceph-csi-operator: in later releases your volume takes the place of the built-in one, as NixOS needs it for lib-modules. Or give your volume another name, if it shall stand beside it.'
   run:
-  - '# to rename your volume, up to Rook 1.19: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# to rename your volume, from Rook 1.20: kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>'
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to rename your volume, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'to rename your volume, from Rook 1.20'}
   seen: 'DaemonSet.apps "rook-ceph.rbd.csi.ceph.com-nodeplugin" is invalid: spec.template.spec.volumes[14].name: Duplicate value: "lib-modules"'
   source: 'https://github.com/ceph/ceph-csi-operator/issues/308'
 - says: 'mountPath: Invalid value: "{path}": must be unique'
@@ -2508,8 +2586,8 @@ messages:
   means: 'two volumes are to be mounted at {path} in one container, mostly one of the settings beside one that the operator adds itself'
   cure: 'Remove the mount at {path} from the settings, or give it another path: volumes of the Driver, in Rook 1.19 and earlier the keys CSI_*_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config.'
   run:
-  - '# up to Rook 1.19: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# from Rook 1.20: kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>'
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20'}
   seen: 'DaemonSet.apps "csi-rbdplugin" is invalid: spec.template.spec.containers[1].volumeMounts[12].mountPath: Invalid value: "/lib/modules": must be unique'
   source: 'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go'
 - says: 'volumeMounts[{number}].name: Not found: "{volume}"'
@@ -2517,8 +2595,8 @@ messages:
   means: 'a container is to mount volume {volume}, but nothing says what this volume is'
   cure: 'Add {volume} to the volumes as well. For the CSI drivers CSI_RBD_PLUGIN_VOLUME belongs to CSI_RBD_PLUGIN_VOLUME_MOUNT (CephFS: CSI_CEPHFS_PLUGIN_VOLUME); from Rook 1.20 each entry of nodePlugin.volumes in the Driver needs volume and mount.'
   run:
-  - '# up to Rook 1.19: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# from Rook 1.20: kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>'
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20'}
   seen: 'DaemonSet.apps "csi-rbdplugin" is invalid: spec.template.spec.containers[1].volumeMounts[13].name: Not found: "host-nix"'
   source: 'https://github.com/rook/rook/pull/10942'
 - says: 'spec.template.spec.priorityClassName: Invalid value: "{class}"'
@@ -2529,9 +2607,9 @@ messages:
   - 'ConfigMap/rook-ceph-operator-config data.CSI_PLUGIN_PRIORITY_CLASSNAME'
   - 'ConfigMap/rook-ceph-operator-config data.CSI_PROVISIONER_PRIORITY_CLASSNAME'
   run:
-  - '# if the node plugins have it: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PLUGIN_PRIORITY_CLASSNAME":null}}'''
-  - '# if the provisioners have it: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PROVISIONER_PRIORITY_CLASSNAME":null}}'''
-  - '# if it stands in priorityClassNames of the CephCluster: kubectl -n {ns} edit cephcluster {cluster}'
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PLUGIN_PRIORITY_CLASSNAME":null}}''', if: 'if the node plugins have it'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PROVISIONER_PRIORITY_CLASSNAME":null}}''', if: 'if the provisioners have it'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in priorityClassNames of the CephCluster'}
   seen: 'failed to start csi-rbdplugin daemonset: DaemonSet.apps "csi-rbdplugin" is invalid: spec.template.spec.priorityClassName: Invalid value: "<nil>": a DNS-1123 subdomain must consist of lower case alphanumeric characters'
   source: 'https://github.com/rook/rook/issues/6169'
 - says: 'spec.template.spec.tolerations[{number}].{field}: Invalid value'
@@ -2539,9 +2617,9 @@ messages:
   means: 'a toleration in the settings is not written as Kubernetes wants it: its {field} is wrong'
   cure: 'Write key and value apart, not as key=value, and quote true and numbers; with operator: Exists there is no value. The toleration stands in placement of the CephCluster, in CSI_PLUGIN_TOLERATIONS, CSI_PROVISIONER_TOLERATIONS or DISCOVER_TOLERATIONS, or from Rook 1.20 in the Driver.'
   run:
-  - '# for the daemons of Ceph: kubectl -n {ns} edit cephcluster {cluster}'
-  - '# for the discovery, and for CSI up to Rook 1.19: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# for CSI from Rook 1.20: kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>'
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for the daemons of Ceph'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'for the discovery, and for CSI up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'for CSI from Rook 1.20'}
   seen: 'failed to create rook-discover daemon set. DaemonSet.apps "rook-discover" is invalid: spec.template.spec.tolerations[0].key: Invalid value: "node.ocs.openshift.io/storage=true": name part must consist of alphanumeric characters'
   source: 'https://github.com/rook/rook/issues/3697'
 - says: 'must match: ''[<prefix>.](rbd'
@@ -2555,15 +2633,16 @@ messages:
   means: 'log.rotation of the Driver or OperatorConfig does not say when log files are to be changed'
   cure: 'Set periodicity: daily or maxLogSize: 500M there, or remove the part rotation.'
   run:
-  - '# in a Driver: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"log":{"rotation":{"periodicity":"daily"}}}}'''
-  - '# in the OperatorConfig: kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"log":{"rotation":{"periodicity":"daily"}}}}}'''
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"log":{"rotation":{"periodicity":"daily"}}}}''', if: 'in a Driver'}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"log":{"rotation":{"periodicity":"daily"}}}}}''', if: 'in the OperatorConfig'}
   seen: 'Driver.csi.ceph.io "rook-ceph.rbd.csi.ceph.com" is invalid: spec.log.rotation: Invalid value: "object": Either maxLogSize or periodicity must be set'
   source: 'https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go'
 - says: 'Driver.csi.ceph.io "{driver}" not found'
   releases: 'rook >=1.20'
   means: 'Driver {driver}, which the StorageClasses name, was removed: the chart ceph-csi-drivers was installed with its own names, without the namespace of the operator in front'
   cure: 'Set drivers.rbd.name and drivers.cephfs.name in the values of the chart ceph-csi-drivers to the provisioners of your StorageClasses, such as rook-ceph.rbd.csi.ceph.com, and upgrade the chart. Volumes attach again by themselves.'
-  run: ['# with the provisioners of your StorageClasses, and the version of the chart that is installed: helm -n {operator_ns} upgrade ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator --version <version> --reuse-values --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com']
+  run:
+  - {disrupts: 'helm -n {operator_ns} upgrade ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator --version <version> --reuse-values --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with the provisioners of your StorageClasses, and the version of the chart that is installed'}
   seen: 'CSI Driver reconciliation failed {"controller": "driver", "error": "Driver.csi.ceph.io \"rook-ceph.rbd.csi.ceph.com\" not found"}'
   source: 'https://github.com/rook/rook/issues/17651'
 - says: 'CSIDriver.storage.k8s.io "{driver}" is invalid: spec{...}field is immutable'
@@ -2571,8 +2650,8 @@ messages:
   means: 'CSIDriver {driver} exists with other settings, and Kubernetes does not let them be changed'
   cure: 'Delete CSIDriver {driver} and repeat the upgrade at once, which makes it again. Volumes that are mounted stay so; only new mounts wait until it is back.'
   run:
-  - 'kubectl get csidriver {driver} -o yaml > {driver}.yaml'
-  - '# right before the upgrade is repeated: kubectl delete csidriver {driver}'
+  - {reads: 'kubectl get csidriver {driver} -o yaml > {driver}.yaml'}
+  - {changes: 'kubectl delete csidriver {driver}', if: 'right before the upgrade is repeated'}
   seen: 'cannot patch "rbd.csi.ceph.com" with kind CSIDriver: CSIDriver.storage.k8s.io "rbd.csi.ceph.com" is invalid: spec.attachRequired: Invalid value: true: field is immutable'
   source: 'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/storage/validation/validation.go'
 - says: 'Failed to parse cluster info list under'
@@ -2580,9 +2659,9 @@ messages:
   means: 'config.json in ConfigMap ceph-csi-config is no valid JSON, as after a change by hand, so the operator can add no cluster to it'
   cure: 'Save ConfigMap ceph-csi-config, delete it and restart ceph-csi-controller-manager, which writes it again from the ClientProfiles. Put entries of your own into ClientProfiles.'
   run:
-  - 'kubectl -n {operator_ns} get configmap ceph-csi-config -o yaml > ceph-csi-config.yaml'
-  - '# when the copy is saved and entries of your own are in ClientProfiles: kubectl -n {operator_ns} delete configmap ceph-csi-config'
-  - '# then at once: kubectl -n {operator_ns} rollout restart deployment ceph-csi-controller-manager'
+  - {reads: 'kubectl -n {operator_ns} get configmap ceph-csi-config -o yaml > ceph-csi-config.yaml'}
+  - {changes: 'kubectl -n {operator_ns} delete configmap ceph-csi-config', if: 'when the copy is saved and entries of your own are in ClientProfiles'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment ceph-csi-controller-manager', if: 'then at once'}
   seen: 'Failed to parse cluster info list under "config.json" key {"controller": "clientprofile"}'
   source: 'https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go'
 - says: 'unrecognized feature gate: {gate}'
@@ -2594,8 +2673,8 @@ messages:
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_PROVISIONER_IMAGE'
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_SNAPSHOTTER_IMAGE'
   run:
-  - '# up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":null,"ROOK_CSI_SNAPSHOTTER_IMAGE":null,"ROOK_CSI_RESIZER_IMAGE":null,"ROOK_CSI_ATTACHER_IMAGE":null}}'''
-  - '# from Rook 1.20: kubectl -n {operator_ns} edit configmap rook-csi-operator-image-set-configmap'
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":null,"ROOK_CSI_SNAPSHOTTER_IMAGE":null,"ROOK_CSI_RESIZER_IMAGE":null,"ROOK_CSI_ATTACHER_IMAGE":null}}''', if: 'up to Rook 1.19'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-csi-operator-image-set-configmap', if: 'from Rook 1.20'}
   seen: 'invalid argument "HonorPVReclaimPolicy=true" for "--feature-gates" flag: unrecognized feature gate: HonorPVReclaimPolicy'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/cmd/csi-provisioner/csi-provisioner.go'
 
@@ -2604,7 +2683,8 @@ messages:
   lasts: true
   means: 'the claim waits for node {node_name}, which is gone or where no CSI driver has registered'
   cure: 'If the node is gone for good, remove the annotation volume.kubernetes.io/selected-node from the claim, so that the scheduler chooses another. If it exists, look at its node plugin pods.'
-  run: ['# if node {node_name} is gone for good: kubectl -n {claim_ns} annotate pvc {claim} volume.kubernetes.io/selected-node-']
+  run:
+  - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} volume.kubernetes.io/selected-node-', if: 'if node {node_name} is gone for good'}
   seen: 'error generating accessibility requirements: CSINode for selected node "worker-1" not found'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go'
 - says: 'node "{node_name}" has no NodeID annotation'
@@ -2613,9 +2693,9 @@ messages:
   cure: 'Delete the node plugin pod on {node_name}, so that it registers again. If none runs there, add the missing toleration: CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config, from Rook 1.20 in the Driver resource.'
   look: ['Node/{node_name} spec.taints.*.key']
   run:
-  - '# if the node plugin of the driver runs on {node_name}: kubectl -n {operator_ns} delete pod <node plugin pod>'
-  - '# if none does, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# from Rook 1.20, for nodePlugin.tolerations: kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>'
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if the node plugin of the driver runs on {node_name}'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if none does, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20, for nodePlugin.tolerations'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : node "worker-1" has no NodeID annotation'
   source: 'https://github.com/kubernetes-csi/external-attacher/issues/126'
 - says: 'PersistentVolume "{volume}" is marked for deletion'
@@ -2624,8 +2704,8 @@ messages:
   cure: 'Set its reclaim policy to Retain at once if its data is still needed. Then end the pods that use it, let it go, and make a new PersistentVolume and claim with the same volumeHandle.'
   look: ['PersistentVolume/{volume} spec.persistentVolumeReclaimPolicy']
   run:
-  - 'kubectl get pv {volume} -o yaml > {volume}.yaml'
-  - '# if its data is still needed, at once: kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''
+  - {reads: 'kubectl get pv {volume} -o yaml > {volume}.yaml'}
+  - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if its data is still needed, at once'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : PersistentVolume "pvc-1" is marked for deletion'
   source: 'https://github.com/kubernetes-csi/external-attacher/blob/master/pkg/controller/csi_handler.go'
 - says: 'Kubelet plugin registration hasn''t succeeded yet'
@@ -2634,9 +2714,9 @@ messages:
   cure: 'Set the kubelet directory: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config; in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If it is right, restart the kubelet of this node.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH']
   run:
-  - '# up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"<directory>"}}'''
-  - '# from Rook 1.20: kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"<directory>"}}}}'''
-  - '# if the directory is right: systemctl restart kubelet  # on {node}'
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"<directory>"}}''', if: 'up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"<directory>"}}}}''', if: 'from Rook 1.20'}
+  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if the directory is right'}
   seen: 'F0814 00:55:19.223354 1 main.go:157] Kubelet plugin registration hasn''t succeeded yet, file=/var/lib/kubelet/plugins/rook-ceph.rbd.csi.ceph.com/registration doesn''t exist.'
   source: 'https://github.com/kubernetes-csi/node-driver-registrar/issues/143'
 - says: 'found CSI plugin {plugin} to not support node expansion'
@@ -2670,7 +2750,8 @@ messages:
   lasts: true
   means: 'VolumeSnapshot {snapshot}, from which the claim is to be made, cannot be read: mostly it does not exist in the namespace of the claim'
   cure: 'Make the claim again with the right name in dataSource, in the namespace of the VolumeSnapshot. If the end of the line says "forbidden", the provisioner lacks the right to read snapshots: apply common.yaml of your Rook release.'
-  run: ['# if the line ends in forbidden, with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml']
+  run:
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'if the line ends in forbidden, with Rook in the namespace rook-ceph, without Helm'}
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name nightly: error getting snapshot nightly from api server: volumesnapshots.snapshot.storage.k8s.io "nightly" not found'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
 - says: 'by Name {snapshot}: snapshot {again} is not Ready'
@@ -2682,7 +2763,8 @@ messages:
   lasts: true
   means: 'VolumeSnapshot {snapshot}, from which the claim is to be made, is being deleted'
   cure: 'Set deletionPolicy of its VolumeSnapshotContent to Retain at once if you need this state of the data. Then make a new VolumeSnapshotContent and VolumeSnapshot with the same snapshotHandle, or take another snapshot.'
-  run: ['# if you need this state of the data, at once, for the content of {snapshot}: kubectl patch volumesnapshotcontent <content> --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}''']
+  run:
+  - {changes: 'kubectl patch volumesnapshotcontent <content> --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}''', if: 'if you need this state of the data, at once, for the content of {snapshot}'}
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name nightly: snapshot nightly is being deleted'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
 - says: 'which does not match driver name {driver}'
@@ -2705,7 +2787,8 @@ messages:
   lasts: true
   means: '{count} VolumeSnapshotClasses of this driver are marked as default, so none is taken'
   cure: 'Leave the annotation snapshot.storage.kubernetes.io/is-default-class: "true" on one of them, or name the class in spec.volumeSnapshotClassName. Make the VolumeSnapshot again.'
-  run: ['# for all of them but one: kubectl annotate volumesnapshotclass <class> snapshot.storage.kubernetes.io/is-default-class-']
+  run:
+  - {changes: 'kubectl annotate volumesnapshotclass <class> snapshot.storage.kubernetes.io/is-default-class-', if: 'for all of them but one'}
   seen: 'Failed to set default snapshot class with error 2 default snapshot classes were found'
   source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go'
 - says: 'dynamically provisioned while expecting a pre-provisioned one'
@@ -2718,21 +2801,24 @@ messages:
   lasts: true
   means: 'VolumeSnapshots in this namespace are still marked as the source of a claim whose creation was given up'
   cure: 'Look that no claim is being made from a VolumeSnapshot in this namespace. Then remove the finalizer provisioner.storage.kubernetes.io/volumesnapshot-as-source-protection from its VolumeSnapshots; snapshots in Ceph are still deleted as their policy says.'
-  run: ['# if no claim is being made from it, to take this one finalizer out: kubectl -n <namespace> edit volumesnapshot <name>']
+  run:
+  - {changes: 'kubectl -n <namespace> edit volumesnapshot <name>', if: 'if no claim is being made from it, to take this one finalizer out'}
   seen: 'Some content in the namespace has finalizers remaining: provisioner.storage.kubernetes.io/volumesnapshot-as-source-protection in 1 resource instances'
   source: 'https://github.com/kubernetes-csi/external-provisioner/issues/1507'
 - says: 'pvc-as-source-protection in {count} resource instances'
   lasts: true
   means: 'claims in this namespace wait for VolumeSnapshots of them that never got ready'
   cure: 'Delete the VolumeSnapshots whose readyToUse is not true; the snapshot-controller then frees the claims. If no VolumeSnapshot is left and a claim still hangs, remove its finalizer snapshot.storage.kubernetes.io/pvc-as-source-protection.'
-  run: ['# if no VolumeSnapshot is left and the claim still hangs: kubectl -n <namespace> patch pvc <claim> -p ''{"metadata":{"$deleteFromPrimitiveList/finalizers":["snapshot.storage.kubernetes.io/pvc-as-source-protection"]}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch pvc <claim> -p ''{"metadata":{"$deleteFromPrimitiveList/finalizers":["snapshot.storage.kubernetes.io/pvc-as-source-protection"]}}''', if: 'if no VolumeSnapshot is left and the claim still hangs'}
   seen: 'Some content in the namespace has finalizers remaining: snapshot.storage.kubernetes.io/pvc-as-source-protection in 2 resource instances'
   source: 'https://github.com/kubernetes-csi/external-snapshotter/issues/764'
 - says: 'volumesnapshot-bound-protection in {count} resource instances'
   lasts: true
   means: 'VolumeSnapshots in this namespace wait until their snapshots in Ceph are deleted, and that does not happen'
   cure: 'Let the snapshot-controller and the CSI controller pods run, and cure the error that the VolumeSnapshotContents tell. Only if the driver is gone for good, remove the finalizers by hand; the snapshots then stay in Ceph.'
-  run: ['# only if the driver is gone for good: kubectl -n <namespace> patch volumesnapshot <name> --type merge -p ''{"metadata":{"finalizers":null}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch volumesnapshot <name> --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'only if the driver is gone for good'}
   seen: 'Some content in the namespace has finalizers remaining: snapshot.storage.kubernetes.io/volumesnapshot-bound-protection in 3 resource instances'
   source: 'https://github.com/kubernetes-csi/external-snapshotter/issues/349'
 - says: 'replication.storage.openshift.io/pvc-protection in {count} resource instances'
@@ -2766,8 +2852,8 @@ messages:
   cure: 'Set deployCsiAddons: true in the Driver resource (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "true"), so that the controller pods of {driver} run the container csi-addons.'
   look: ['Pods {operator_ns} app={driver}-ctrlplugin']
   run:
-  - '# up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}'''
-  - '# from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"deployCsiAddons":true}}'''
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'from Rook 1.20'}
   seen: 'no leader for the ControllerService of driver "rook-ceph.rbd.csi.ceph.com"'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/utils.go'
 - says: 'no leader for the ControllerService of driver'
@@ -2776,7 +2862,8 @@ messages:
   lasts: true
   means: 'CSI_ENABLE_CSIADDONS is off, so the CSI pods run without the container csi-addons'
   cure: 'Set CSI_ENABLE_CSIADDONS to "true" in ConfigMap rook-ceph-operator-config. The CSI pods then restart with that container.'
-  run: ['# unless ceph-fuse or rbd-nbd is in use (the node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS = true']
   seen: 'no leader for the ControllerService of driver "rook-ceph.rbd.csi.ceph.com"'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/utils.go'
@@ -2799,21 +2886,24 @@ messages:
   means: 'no node-agent pod of Velero runs on node {node_name}, where the volume is mounted'
   cure: 'Install Velero with --use-node-agent if it has no DaemonSet node-agent. If it has one, add the tolerations that node {node_name} needs to it.'
   look: ['Node/{node_name} spec.taints.*.key']
-  run: ['# if the DaemonSet exists, to add the tolerations: kubectl -n <namespace of velero> edit daemonset node-agent']
+  run:
+  - {disrupts: 'kubectl -n <namespace of velero> edit daemonset node-agent', if: 'if the DaemonSet exists, to add the tolerations'}
   seen: 'daemonset pod not found in running state in node worker-1'
   source: 'https://github.com/vmware-tanzu/velero/blob/main/pkg/nodeagent/node_agent.go'
 - says: 'because BackupStorageLocation {location} is in Unavailable status'
   lasts: true
   means: 'Velero cannot reach or read the bucket of BackupStorageLocation {location}'
   cure: 'Read status.message of {location}: it says whether the address, the certificate, the key or the bucket is wrong. For an object store of Rook set s3Url to its Service, s3ForcePathStyle: "true" and any region in spec.config.'
-  run: ['# if the address or the bucket is wrong: kubectl -n <namespace of velero> edit backupstoragelocations.velero.io {location}']
+  run:
+  - {changes: 'kubectl -n <namespace of velero> edit backupstoragelocations.velero.io {location}', if: 'if the address or the bucket is wrong'}
   seen: 'backup can''t be created because BackupStorageLocation default is in Unavailable status.'
   source: 'https://github.com/vmware-tanzu/velero/blob/main/pkg/controller/backup_controller.go'
 - says: 'backup storage location {location} is currently in read-only mode'
   lasts: true
   means: 'BackupStorageLocation {location} is set to read only, as for a restore, so nothing is written or deleted there'
   cure: 'Set spec.accessMode of {location} to ReadWrite. Do that in one cluster only if several use the same bucket.'
-  run: ['# in one cluster only, if several use the bucket: kubectl -n <namespace> patch backupstoragelocations.velero.io {location} --type merge -p ''{"spec":{"accessMode":"ReadWrite"}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch backupstoragelocations.velero.io {location} --type merge -p ''{"spec":{"accessMode":"ReadWrite"}}''', if: 'in one cluster only, if several use the bucket'}
   seen: 'backup can''t be created because backup storage location default is currently in read-only mode'
   source: 'https://github.com/vmware-tanzu/velero/blob/main/pkg/controller/backup_controller.go'
 - says: 'found existing data in storage location'
@@ -2826,7 +2916,8 @@ messages:
   lasts: true
   means: 'claim {claim} is not bound, so there is nothing of it that could be backed up'
   cure: Repair what keeps the claim from being bound, or delete it if nobody needs it. To leave it out of backups give it the label velero.io/exclude-from-backup=true.
-  run: ['# to leave {claim} out of backups: kubectl -n <namespace> label pvc <claim> velero.io/exclude-from-backup=true']
+  run:
+  - {changes: 'kubectl -n <namespace> label pvc <claim> velero.io/exclude-from-backup=true', if: 'to leave {claim} out of backups'}
   seen: 'PVC default/data has no volume backing this claim'
   source: 'https://github.com/vmware-tanzu/velero/blob/main/pkg/util/kube/pvc_pv.go'
 
@@ -2835,21 +2926,24 @@ messages:
   lasts: true
   means: 'an earlier backup died while it held the lock of the restic repository'
   cure: 'Make sure that no other backup or restore works on this repository. Then set spec.restic.unlock of the ReplicationSource to a new word, such as the date: the next run takes stale locks away first.'
-  run: ['# when no other backup or restore works on the repository: kubectl -n <namespace> patch replicationsources.volsync.backube <name> --type merge -p ''{"spec":{"restic":{"unlock":"<word>"}}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch replicationsources.volsync.backube <name> --type merge -p ''{"spec":{"restic":{"unlock":"<word>"}}}''', if: 'when no other backup or restore works on the repository'}
   seen: 'unable to create lock in backend: repository is already locked exclusively by PID 48 on volsync-src-data-96mvk by  (UID 0, GID 0)'
   source: 'https://github.com/backube/volsync/issues/1042'
 - says: 'unable to open config file: Stat:'
   weak: true
   means: 'restic finds no repository at the place that RESTIC_REPOSITORY names, or cannot reach it'
   cure: 'Ignore it in the first backup, which makes the repository. Otherwise read the end of the line and correct address, bucket, folder or keys in the secret of the repository.'
-  run: ['# unless it is the first backup, for the secret of the repository: kubectl -n <namespace> edit secret <name>']
+  run:
+  - {changes: 'kubectl -n <namespace> edit secret <name>', if: 'unless it is the first backup, for the secret of the repository'}
   seen: 'Fatal: unable to open config file: Stat: Get "http://minio.example.com:9000/backup/?location=": dial tcp: lookup minio.example.com: no such host'
   source: 'https://github.com/backube/volsync/issues/1004'
 - says: 'wrong password or no key found'
   lasts: true
   means: 'RESTIC_PASSWORD in the secret is not the one with which the restic repository was made'
   cure: 'Put the old password back into the secret, from a backup of it. Without that password nobody can read these backups. If it is lost, let RESTIC_REPOSITORY name a new folder and keep the old one.'
-  run: ['# with the old password: kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"RESTIC_PASSWORD":"<password>"}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"RESTIC_PASSWORD":"<password>"}}''', if: 'with the old password'}
   seen: 'Fatal: wrong password or no key found'
   source: 'https://github.com/restic/restic/blob/master/internal/repository/key.go'
 - says: 'lchown {path}: operation not permitted'
@@ -2857,8 +2951,8 @@ messages:
   means: 'the pod that restores the files may not give them back to their owners'
   cure: 'Give the namespace the annotation volsync.backube/privileged-movers: "true", which lets the mover run as root. Or set moverSecurityContext of the ReplicationDestination to user and group of the application. Then restore again.'
   run:
-  - '# if the mover may run as root: kubectl annotate namespace {object_ns} --overwrite volsync.backube/privileged-movers=true'
-  - '# or for moverSecurityContext: kubectl -n {object_ns} edit replicationdestinations.volsync.backube <name>'
+  - {changes: 'kubectl annotate namespace {object_ns} --overwrite volsync.backube/privileged-movers=true', if: 'if the mover may run as root'}
+  - {changes: 'kubectl -n {object_ns} edit replicationdestinations.volsync.backube <name>', if: 'or for moverSecurityContext'}
   seen: 'ignoring error for /config: lchown /data/config: operation not permitted'
   source: 'https://github.com/onedr0p/home-ops/issues/5197'
 - says: 'unsupported copyMethod:'
@@ -2866,27 +2960,30 @@ messages:
   means: 'the ReplicationSource or ReplicationDestination has no copyMethod, or one that its mover does not know'
   cure: 'Set copyMethod: Snapshot in the part of its mover (restic, rsyncTLS or rclone).'
   run:
-  - '# for a source, with restic, rsyncTLS or rclone as the mover: kubectl -n {object_ns} patch replicationsources.volsync.backube <name> --type merge -p ''{"spec":{"<mover>":{"copyMethod":"Snapshot"}}}'''
-  - '# for a destination: kubectl -n {object_ns} patch replicationdestinations.volsync.backube <name> --type merge -p ''{"spec":{"<mover>":{"copyMethod":"Snapshot"}}}'''
+  - {changes: 'kubectl -n {object_ns} patch replicationsources.volsync.backube <name> --type merge -p ''{"spec":{"<mover>":{"copyMethod":"Snapshot"}}}''', if: 'for a source, with restic, rsyncTLS or rclone as the mover'}
+  - {changes: 'kubectl -n {object_ns} patch replicationdestinations.volsync.backube <name> --type merge -p ''{"spec":{"<mover>":{"copyMethod":"Snapshot"}}}''', if: 'for a destination'}
   seen: 'unsupported copyMethod:  -- must be Direct, None, Clone, or Snapshot'
   source: 'https://github.com/backube/volsync/issues/1454'
 - says: 'check VolumeSnapshotClass name and ensure CSI driver supports volume snapshots'
   means: 'the snapshot that VolSync needs is not taken'
   cure: 'Read the error in the status of the VolumeSnapshot. Without any status the snapshot-controller does not run. Otherwise let volumeSnapshotClassName name the class of the driver that made the claim; RBD and CephFS have different ones.'
-  run: ['# if the class is of another driver: kubectl -n {object_ns} patch replicationsources.volsync.backube <name> --type merge -p ''{"spec":{"<mover>":{"volumeSnapshotClassName":"<class>"}}}''']
+  run:
+  - {changes: 'kubectl -n {object_ns} patch replicationsources.volsync.backube <name> --type merge -p ''{"spec":{"<mover>":{"volumeSnapshotClassName":"<class>"}}}''', if: 'if the class is of another driver'}
   seen: 'waiting for VolumeSnapshot/volsync-data-src to bind; check VolumeSnapshotClass name and ensure CSI driver supports volume snapshots'
   source: 'https://github.com/backube/volsync/blob/main/internal/controller/volumehandler/volumehandler.go'
 - says: 'waiting for replicationdestination to have latestImage'
   means: 'the claim is filled from a ReplicationDestination that has not restored anything yet'
   cure: 'Look at the ReplicationDestination and at the log of its mover pod. With trigger.manual it starts only when that word is set or changed. The claim then goes on by itself.'
-  run: ['# if it has trigger.manual and has not started: kubectl -n {object_ns} patch replicationdestinations.volsync.backube <name> --type merge -p ''{"spec":{"trigger":{"manual":"<word>"}}}''']
+  run:
+  - {changes: 'kubectl -n {object_ns} patch replicationdestinations.volsync.backube <name> --type merge -p ''{"spec":{"trigger":{"manual":"<word>"}}}''', if: 'if it has trigger.manual and has not started'}
   seen: 'Unable to populate volume, waiting for replicationdestination to have latestImage'
   source: 'https://github.com/backube/volsync/blob/main/internal/controller/volumepopulator_controller.go'
 - says: 'to be assigned to {service}; ensure the proper serviceType was specified'
   lasts: true
   means: '{service}, through which VolSync receives the data, gets no address: the cluster has nothing that serves load balancers'
   cure: 'Set serviceType: ClusterIP in the ReplicationDestination if both ends are in this cluster or joined by a tunnel. Otherwise install a load balancer such as MetalLB.'
-  run: ['# if both ends are in this cluster or joined by a tunnel, with rsyncTLS or rsync as the mover: kubectl -n {object_ns} patch replicationdestinations.volsync.backube <name> --type merge -p ''{"spec":{"<mover>":{"serviceType":"ClusterIP"}}}''']
+  run:
+  - {changes: 'kubectl -n {object_ns} patch replicationdestinations.volsync.backube <name> --type merge -p ''{"spec":{"<mover>":{"serviceType":"ClusterIP"}}}''', if: 'if both ends are in this cluster or joined by a tunnel, with rsyncTLS or rsync as the mover'}
   seen: 'waiting for an address to be assigned to Service/volsync-rsync-tls-dst-data; ensure the proper serviceType was specified'
   source: 'https://github.com/backube/volsync/blob/main/internal/controller/mover/rsynctls/mover.go'
 
@@ -2897,8 +2994,8 @@ messages:
   cure: 'Set device_ownership_from_security_context = true on all nodes: for containerd in the plugin io.containerd.grpc.v1.cri (from 2.0 io.containerd.cri.v1.runtime) of config.toml, for CRI-O under [crio.runtime]. Restart the runtime; the import is repeated by itself.'
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   run:
-  - '# for containerd, when the setting is written: systemctl restart containerd  # on {node}'
-  - '# for CRI-O, when the setting is written: systemctl restart crio  # on {node}'
+  - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'for containerd, when the setting is written'}
+  - {disrupts: 'systemctl restart crio', on: '{node}', if: 'for CRI-O, when the setting is written'}
   seen: 'error determining if block device exists: exit status 1, blockdev: cannot open /dev/cdi-block-volume: Permission denied'
   source: 'https://github.com/kubevirt/containerized-data-importer/blob/main/doc/block_cri_ownership_config.md'
 - says: 'open /data/disk.img: permission denied'
@@ -2906,21 +3003,24 @@ messages:
   means: 'the folder of the volume does not belong to user 107, as whom CDI writes the disk, and its driver does not hand volumes over to groups'
   cure: 'Use a StorageClass whose CSIDriver has fsGroupPolicy: File, as those of Rook have. For NFS or folders of a node give the folder to user and group 107.'
   look: ['StorageClass/{storageclass} provisioner']
-  run: ['# for NFS or a folder of a node: chown 107:107 <folder>  # on the host that has it']
+  run:
+  - {changes: 'chown 107:107 <folder>', on: 'the host that has it', if: 'for NFS or a folder of a node'}
   seen: 'Unable to transfer source data to target file: could not open file "/data/disk.img": open /data/disk.img: permission denied'
   source: 'https://github.com/kubevirt/containerized-data-importer/issues/2523'
 - says: 'scratch space required and none found'
   weak: true
   means: 'the disk image is unpacked in a second, temporary volume, which is not there yet'
   cure: 'Wait: the import starts anew with it. If the claim whose name ends in -scratch stays Pending, set spec.config.scratchSpaceStorageClass of the CDI resource to a StorageClass that makes filesystem volumes.'
-  run: ['# if the claim that ends in -scratch stays Pending: kubectl patch cdis.cdi.kubevirt.io <name> --type merge -p ''{"spec":{"config":{"scratchSpaceStorageClass":"<class>"}}}''']
+  run:
+  - {changes: 'kubectl patch cdis.cdi.kubevirt.io <name> --type merge -p ''{"spec":{"config":{"scratchSpaceStorageClass":"<class>"}}}''', if: 'if the claim that ends in -scratch stays Pending'}
   seen: 'scratch space required and none found'
   source: 'https://github.com/kubevirt/containerized-data-importer/issues/3160'
 - says: 'no accessMode specified in StorageProfile {profile}'
   lasts: true
   means: 'CDI does not know which access modes StorageClass {profile} offers, and the DataVolume names none'
   cure: 'Write accessModes and volumeMode into spec.storage of the DataVolume, for RBD ReadWriteMany with Block. Or write them once into spec.claimPropertySets of StorageProfile {profile}.'
-  run: ['# to write spec.claimPropertySets once for all: kubectl edit storageprofiles.cdi.kubevirt.io {profile}']
+  run:
+  - {changes: 'kubectl edit storageprofiles.cdi.kubevirt.io {profile}', if: 'to write spec.claimPropertySets once for all'}
   seen: 'no accessMode specified in StorageProfile rook-ceph-block'
   source: 'https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/controller/datavolume/util.go'
 - says: 'target resources requests storage size is smaller than the source'
@@ -2961,8 +3061,8 @@ messages:
   cure: 'Install nfs-common (Debian, Ubuntu) or nfs-utils (others) on all nodes; for SMB cifs-utils. The pod goes on by itself.'
   look: ['Node status.nodeInfo.osImage']
   run:
-  - '# for NFS on Debian or Ubuntu: apt-get install nfs-common  # on {node}'
-  - '# for NFS on RHEL and its kin: dnf install nfs-utils  # on {node}'
+  - {changes: 'apt-get install nfs-common', on: '{node}', if: 'for NFS on Debian or Ubuntu'}
+  - {changes: 'dnf install nfs-utils', on: '{node}', if: 'for NFS on RHEL and its kin'}
   seen: 'mount: /var/lib/kubelet/pods/1/volumes/kubernetes.io~nfs/data: bad option; for several filesystems (e.g. nfs, cifs) you might need a /sbin/mount.<type> helper program.'
   source: 'https://github.com/util-linux/util-linux/blob/master/libmount/src/context_mount.c'
 - says: 'invalid role name "{role}"'
@@ -2971,8 +3071,8 @@ messages:
   cure: 'Create role {role} in the auth method of Vault that the configuration names, or correct the role there: vaultRole in the key store ConfigMap of the CSI driver, VAULT_AUTH_KUBERNETES_ROLE in spec.security.kms of the CephCluster.'
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_AUTH_KUBERNETES_ROLE']
   run:
-  - '# if the CSI driver names the wrong role: kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'
-  - '# if the CephCluster does: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_AUTH_KUBERNETES_ROLE":"<role>"}}}}}'''
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'if the CSI driver names the wrong role'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_AUTH_KUBERNETES_ROLE":"<role>"}}}}}''', if: 'if the CephCluster does'}
   seen: 'failed connecting to Vault: failed to get the authentication token: Error making API request. URL: PUT https://vault.example.com:8200/v1/auth/kubernetes/login Code: 400. Errors: * invalid role name "csi-kubernetes"'
   source: 'https://github.com/red-hat-storage/ocs-ci/issues/5825'
 
@@ -2984,15 +3084,16 @@ messages:
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.staticVolume'
   - 'PersistentVolume/{pv} spec.persistentVolumeReclaimPolicy'
-  run: ['kubectl get pv {pv} -o yaml > {pv}.yaml']
+  run:
+  - {reads: 'kubectl get pv {pv} -o yaml > {pv}.yaml'}
   seen: 'MountVolume.MountDevice failed for volume "site" : rpc error: code = Internal desc = missing required field monitors'
   source: 'https://github.com/rook/rook/issues/11504'
 - says: 'missing required field {field}'
   means: '{field} is missing in the StorageClass of CephFS, or in volumeAttributes of a PersistentVolume that was made by hand'
   cure: 'Recreate the StorageClass with {field}. In a PersistentVolume made by hand clusterID, rootPath and staticVolume: "true" must stand in spec.csi.volumeAttributes.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# unless the volume was made by hand, with {field} in the parameters: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'unless the volume was made by hand, with {field} in the parameters'}
   seen: 'rpc error: code = InvalidArgument desc = missing required field fsName'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go'
 - says: 'missing or empty fsName'
@@ -3000,8 +3101,8 @@ messages:
   means: 'the VolumeGroupSnapshotClass of CephFS does not name the filesystem'
   cure: 'Recreate the VolumeGroupSnapshotClass with parameter fsName set to the name of the CephFilesystem, then make the VolumeGroupSnapshot again.'
   run:
-  - '# for the class of the group snapshot: kubectl get volumegroupsnapshotclass <class> -o yaml > groupsnapshotclass.yaml'
-  - '# with fsName in the parameters: kubectl replace --force -f groupsnapshotclass.yaml'
+  - {reads: 'kubectl get volumegroupsnapshotclass <class> -o yaml > groupsnapshotclass.yaml', if: 'for the class of the group snapshot'}
+  - {changes: 'kubectl replace --force -f groupsnapshotclass.yaml', if: 'with fsName in the parameters'}
   seen: 'rpc error: code = InvalidArgument desc = missing or empty fsName'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/groupcontrollerserver.go'
 - says: 'empty datapool name to provision volume from'
@@ -3009,8 +3110,8 @@ messages:
   means: 'dataPool stands in the StorageClass, but is empty'
   cure: 'Recreate the StorageClass with the name of an erasure coded pool in dataPool, or leave the parameter out.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with an erasure coded pool in dataPool, or without dataPool: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with an erasure coded pool in dataPool, or without dataPool'}
   seen: 'rpc error: code = InvalidArgument desc = empty datapool name to provision volume from'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go'
 - says: 'empty imageFeatures parameter'
@@ -3018,8 +3119,8 @@ messages:
   means: 'imageFeatures stands in the StorageClass, but is empty'
   cure: 'Recreate the StorageClass with imageFeatures: layering, or leave the parameter out.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with layering in imageFeatures, or without imageFeatures: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with layering in imageFeatures, or without imageFeatures'}
   seen: 'rpc error: code = InvalidArgument desc = empty imageFeatures parameter'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go'
 - says: 'desc = invalid encryption type'
@@ -3028,8 +3129,8 @@ messages:
   cure: 'Recreate the StorageClass with encryptionType: block for RBD or file for CephFS.'
   look: ['StorageClass/{storageclass} parameters.encryptionType']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with block (RBD) or file (CephFS) as encryptionType: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with block (RBD) or file (CephFS) as encryptionType'}
   seen: 'rpc error: code = InvalidArgument desc = invalid encryption type'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/encryption.go'
 - says: 'backingSnapshot option requires snapshot volume source'
@@ -3051,16 +3152,17 @@ messages:
   means: 'a job changes the keys of a volume that is not encrypted'
   cure: 'Remove the annotation keyrotation.csiaddons.openshift.io/schedule from such claims, their namespace or StorageClass, so that no more jobs fail. The volume is well.'
   run:
-  - '# if the claim has the annotation: kubectl -n {claim_ns} annotate pvc {claim} keyrotation.csiaddons.openshift.io/schedule-'
-  - '# if its namespace has it, and no encrypted claim there needs it: kubectl annotate namespace {claim_ns} keyrotation.csiaddons.openshift.io/schedule-'
-  - '# if its StorageClass has it: kubectl annotate storageclass {storageclass} keyrotation.csiaddons.openshift.io/schedule-'
+  - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} keyrotation.csiaddons.openshift.io/schedule-', if: 'if the claim has the annotation'}
+  - {changes: 'kubectl annotate namespace {claim_ns} keyrotation.csiaddons.openshift.io/schedule-', if: 'if its namespace has it, and no encrypted claim there needs it'}
+  - {changes: 'kubectl annotate storageclass {storageclass} keyrotation.csiaddons.openshift.io/schedule-', if: 'if its StorageClass has it'}
   seen: 'rpc error: code = Internal desc = key rotation not supported for unencrypted device'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/encryption.go'
 - says: 'is already part of volume group'
   lasts: true
   means: 'an RBD image can be in one group only, and this one is in another already, as of a group snapshot or a VolumeGroupReplication'
   cure: 'Look which VolumeGroupSnapshot or VolumeGroupReplication also takes in the claim, and change the labels of the claim or one of the selectors, so that it fits only one.'
-  run: ['# to take the claim out of one of the groups: kubectl -n <namespace> label pvc <claim> <label>-']
+  run:
+  - {changes: 'kubectl -n <namespace> label pvc <claim> <label>-', if: 'to take the claim out of one of the groups'}
   seen: 'image "replicapool/csi-vol-1" is already part of volume group "csi-vol-group-1"'
   source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/group.go'
 
@@ -3069,7 +3171,8 @@ messages:
   lasts: true
   means: 'the pods of ceph-csi need ConfigMap ceph-config with a ceph.conf, which its manifests do not bring'
   cure: 'Apply examples/ceph-conf.yaml of ceph-csi in the namespace of these pods; they start by themselves.'
-  run: ['# in the release of ceph-csi that runs: kubectl -n {object_ns} apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/examples/ceph-conf.yaml']
+  run:
+  - {changes: 'kubectl -n {object_ns} apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/examples/ceph-conf.yaml', if: 'in the release of ceph-csi that runs'}
   seen: 'MountVolume.SetUp failed for volume "ceph-config" : configmap "ceph-config" not found'
   source: 'https://github.com/ceph/ceph-csi/issues/3285'
 - says: 'failed to write ceph configuration file (open /etc/ceph/ceph.conf: read-only file system)'
@@ -3084,8 +3187,8 @@ messages:
   means: 'the CSI driver reads the labels of its node when it starts, and its ClusterRole does not allow that'
   cure: 'Allow get on nodes in the ClusterRole of the ServiceAccount in the message. For ceph-csi on its own take a newer chart than 3.10.0, with Rook apply common.yaml of the release that runs. The pod starts by itself.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml'
-  - '# for any other installation: kubectl edit clusterrole <role of the service account>'
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation'}
   seen: 'failed to get node "worker-1" information: nodes "worker-1" is forbidden: User "system:serviceaccount:ceph-csi-rbd:ceph-csi-rbd-provisioner" cannot get resource "nodes" in API group "" at the cluster scope'
   source: 'https://github.com/ceph/ceph-csi/issues/4306'
 - says: 'unmounter failed to load volume data file'
@@ -3093,8 +3196,8 @@ messages:
   means: 'the kubelet of this node still looks after a volume of a pod whose folder is half removed, so the pod does not end'
   cure: 'Look with "findmnt" on the node that nothing is mounted below the folder in the message. Then restart the kubelet of this node; running pods go on. If it comes back, upgrade Kubernetes.'
   run:
-  - 'findmnt -l | grep kubernetes.io~csi  # on {node}'
-  - '# if nothing is mounted below the folder in the message: systemctl restart kubelet  # on {node}'
+  - {reads: 'findmnt -l | grep kubernetes.io~csi', on: '{node}'}
+  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if nothing is mounted below the folder in the message'}
   seen: 'kubernetes.io/csi: unmounter failed to load volume data file [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount]: kubernetes.io/csi: failed to open volume data file [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/vol_data.json]: open /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/vol_data.json: no such file or directory'
   source: 'https://github.com/kubernetes/kubernetes/issues/101378'
 
@@ -3103,13 +3206,15 @@ messages:
   means: 'CephFS copies only a few snapshots at once, four by default, and takes no more until one is done'
   cure: 'Wait: the claim is tried again by itself. Raise mgr/volumes/max_concurrent_clones if the MDS and OSDs have room. For read-only use set backingSnapshot: "true" in the StorageClass, which needs no copy.'
   look: ['Setting mgr/volumes/max_concurrent_clones']
-  run: ['# if the MDS and the OSDs have room: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mgr mgr/volumes/max_concurrent_clones <number>']
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mgr mgr/volumes/max_concurrent_clones <number>', if: 'if the MDS and the OSDs have room'}
   seen: 'rados: ret=-11, Resource temporarily unavailable: "all cloner threads are busy, please try again later"'
   source: 'https://github.com/ceph/ceph-csi/issues/3996'
 - says: 'pod {pod} using PersistentVolumeClaim {claim}'
   means: 'the disk {claim} cannot be copied while pod {pod} uses it'
   cure: 'Shut down the virtual machine or pod; the copy then begins by itself. To copy it while it runs, take a VolumeSnapshot and make the DataVolume from that.'
-  run: ['# if it is a virtual machine that may stop: virtctl -n <namespace> stop <machine>']
+  run:
+  - {disrupts: 'virtctl -n <namespace> stop <machine>', if: 'if it is a virtual machine that may stop'}
   seen: 'pod default/virt-launcher-vm1-zx9mj using PersistentVolumeClaim vm1-disk'
   source: 'https://github.com/kubevirt/containerized-data-importer/issues/2829'
 - says: 'no clone token'
@@ -3123,14 +3228,16 @@ messages:
   lasts: true
   means: 'the claim that is to be replicated is being deleted'
   cure: 'Set the reclaim policy of its PersistentVolume to Retain at once if its data is still needed. Otherwise delete the VolumeReplication too.'
-  run: ['# if its data is still needed, at once, for the volume of that claim: kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''']
+  run:
+  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if its data is still needed, at once, for the volume of that claim'}
   seen: 'PVC "data" is marked for deletion, cannot be part of VolumeReplication'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/pvc.go'
 - says: 'is not ready for operation {operation}'
   in: [csi-, rook-ceph., ceph-csi]
   means: 'CephFS still copies data into this subvolume, or gave the copy up, so it takes no other order ({operation})'
   cure: 'Wait until "ceph fs clone status <filesystem> <subvolume> csi" says complete; the request is repeated by itself. If it says failed and the claim is still Pending, delete the claim and make it again.'
-  run: ['# for the state of the copy: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone status {filesystem} <subvolume> csi']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone status {filesystem} <subvolume> csi', if: 'for the state of the copy'}
   seen: 'rados: ret=-11, Resource temporarily unavailable: "subvolume ''csi-vol-1'' is not ready for operation snap-create"'
   source: 'https://github.com/ceph/ceph/blob/main/src/pybind/mgr/volumes/fs/operations/versions/subvolume_v1.py'
 - says: 'is removed and has only snapshots retained'
@@ -3144,9 +3251,9 @@ messages:
   means: 'csi-resizer may not write down the new size of a claim, so the claim keeps the old one'
   cure: 'Allow patch on persistentvolumeclaims/status in the ClusterRole of the ServiceAccount in the message, best by applying common.yaml of the release of Rook that runs. The volume itself may have grown already.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml'
-  - '# the same if the ServiceAccount begins with ceph-csi-: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# for any other installation: kubectl edit clusterrole <role of the service account>'
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same if the ServiceAccount begins with ceph-csi-'}
+  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation'}
   seen: 'persistentvolumeclaims "data" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot patch resource "persistentvolumeclaims/status" in API group "" in the namespace "default"'
   source: 'https://github.com/kubernetes-csi/external-resizer/blob/master/deploy/kubernetes/rbac.yaml'
 - says: 'which is not a valid secret name'
@@ -3155,8 +3262,8 @@ messages:
   cure: 'Recreate the StorageClass or VolumeSnapshotClass with the plain name of the secret, as Rook''s examples have it: rook-csi-rbd-provisioner and rook-csi-rbd-node, for CephFS rook-csi-cephfs-provisioner and rook-csi-cephfs-node.'
   look: ['StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if the StorageClass has the placeholder, with the plain name of the secret: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if the StorageClass has the placeholder, with the plain name of the secret'}
   seen: '"${pvc.annotations[''team'']}" resolved to "" which is not a valid secret name'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
 - says: 'is not in allowed topologies'
@@ -3165,15 +3272,16 @@ messages:
   cure: 'Let the pod run in one of these zones with a nodeAffinity, or recreate the StorageClass with allowedTopologies that take in the zone of this node.'
   look: ['StorageClass/{storageclass} allowedTopologies']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if the zone of this node shall be allowed, with it in allowedTopologies: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if the zone of this node shall be allowed, with it in allowedTopologies'}
   seen: 'error generating accessibility requirements: selected node ''"worker-1"'' topology ''map[topology.rook-ceph.rbd.csi.ceph.com/zone:c]'' is not in allowed topologies: [map[topology.rook-ceph.rbd.csi.ceph.com/zone:a]]'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go'
 - says: 'PVC {claim} is in phase {phase} and is not bound to a volume'
   lasts: true
   means: 'claim {claim} is not bound, so there is nothing of it that could be backed up'
   cure: Repair what keeps the claim from being bound, or delete it if nobody needs it. To leave it out of backups give it the label velero.io/exclude-from-backup=true.
-  run: ['# to leave {claim} out of backups: kubectl -n <namespace> label pvc <claim> velero.io/exclude-from-backup=true']
+  run:
+  - {changes: 'kubectl -n <namespace> label pvc <claim> velero.io/exclude-from-backup=true', if: 'to leave {claim} out of backups'}
   seen: 'PVC default/data is in phase Pending and is not bound to a volume'
   source: 'https://github.com/vmware-tanzu/velero/blob/main/pkg/util/kube/pvc_pv.go'
 - says: 'because the exposing pod {pod} is in abnormal status for reason'
@@ -3186,14 +3294,16 @@ messages:
   lasts: true
   means: 'the secret that a ReplicationSource or ReplicationDestination names has no key {field}'
   cure: 'Add {field} to that secret. restic needs RESTIC_REPOSITORY and RESTIC_PASSWORD, and for S3 also AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.'
-  run: ['# for the secret that it names: kubectl -n {object_ns} patch secret <name> --type merge -p ''{"stringData":{"{field}":"<value>"}}''']
+  run:
+  - {changes: 'kubectl -n {object_ns} patch secret <name> --type merge -p ''{"stringData":{"{field}":"<value>"}}''', if: 'for the secret that it names'}
   seen: 'secret is missing field: RESTIC_PASSWORD'
   source: 'https://github.com/backube/volsync/blob/main/internal/controller/utils/utils.go'
 - says: 'must be provided when destinationPVC is not'
   lasts: true
   means: 'the ReplicationDestination names no claim to fill, and does not say how large a new one shall be or how it is used'
   cure: 'Set capacity and accessModes in the part of its mover, with at least the size of the source, or name an existing claim in destinationPVC.'
-  run: ['# for capacity and accessModes, or destinationPVC: kubectl -n {object_ns} edit replicationdestinations.volsync.backube <name>']
+  run:
+  - {changes: 'kubectl -n {object_ns} edit replicationdestinations.volsync.backube <name>', if: 'for capacity and accessModes, or destinationPVC'}
   seen: 'capacity must be provided when destinationPVC is not'
   source: 'https://github.com/backube/volsync/blob/main/internal/controller/volumehandler/volumehandler.go'
 - says: 'No eligible snapshots found'
@@ -3218,7 +3328,8 @@ messages:
   lasts: true
   means: 'the secret in keySecret has no psk.txt, by which the two ends of VolSync know each other'
   cure: 'Copy the secret that the ReplicationDestination names in status.rsyncTLS.keySecret to the namespace of the source, and name it in keySecret there. Both ends need the very same key.'
-  run: ['# when the secret is copied to the namespace of the source: kubectl -n <namespace> patch replicationsources.volsync.backube <name> --type merge -p ''{"spec":{"rsyncTLS":{"keySecret":"<secret>"}}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch replicationsources.volsync.backube <name> --type merge -p ''{"spec":{"rsyncTLS":{"keySecret":"<secret>"}}}''', if: 'when the secret is copied to the namespace of the source'}
   seen: 'ERROR: Pre-shared key not found - /keys/psk.txt'
   source: 'https://github.com/backube/volsync/blob/main/mover-rsync-tls/client.sh'
 - says: 'Filesystem must be larger than 300M'
@@ -3235,7 +3346,8 @@ messages:
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
-  run: ['# with the pods stopped, a snapshot taken and the image mapped: e2fsck -f <device>  # on the node that maps it']
+  run:
+  - {destroys: 'e2fsck -f <device>', on: 'the node that maps it', if: 'with the pods stopped, a snapshot taken and the image mapped'}
   seen: 'resize of device /dev/rbd2 failed: exit status 1. resize2fs output: resize2fs 1.46.5 (30-Dec-2021) Please run ''e2fsck -f /dev/rbd2'' first.'
   source: https://github.com/tytso/e2fsprogs/blob/master/resize/main.c
 - says: 'resize2fs: Permission denied to resize filesystem'
@@ -3245,7 +3357,8 @@ messages:
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
-  run: ['# with the pods stopped, a snapshot taken and the image mapped: e2fsck -f <device>  # on the node that maps it']
+  run:
+  - {destroys: 'e2fsck -f <device>', on: 'the node that maps it', if: 'with the pods stopped, a snapshot taken and the image mapped'}
   seen: 'resize of device /dev/drbd1033 failed: exit status 1. resize2fs output: resize2fs 1.46.5 (30-Dec-2021) resize2fs: Permission denied to resize filesystem'
   source: https://github.com/deckhouse/deckhouse/issues/3610
 - says: 'already mounted or mount point busy'
@@ -3253,9 +3366,9 @@ messages:
   means: 'another program on the node holds the device of the volume: mostly multipathd, which takes every new disk, or a mount that was left behind'
   cure: 'Look with lsblk who holds the device. If it has a child of type mpath: add the device to the blacklist in /etc/multipath.conf, restart multipathd, and remove the map with multipath -f. If an old mount is left, unmount it once no pod uses it.'
   run:
-  - 'lsblk -o NAME,TYPE,SIZE,MOUNTPOINTS  # on {node}'
-  - '# for a child of type mpath, when the blacklist is in /etc/multipath.conf: systemctl restart multipathd && multipath -f <map>  # on {node}'
-  - '# for an old mount that no pod uses: umount <mount point>  # on {node}'
+  - {reads: 'lsblk -o NAME,TYPE,SIZE,MOUNTPOINTS', on: '{node}'}
+  - {disrupts: 'systemctl restart multipathd && multipath -f <map>', on: '{node}', if: 'for a child of type mpath, when the blacklist is in /etc/multipath.conf'}
+  - {disrupts: 'umount <mount point>', on: '{node}', if: 'for an old mount that no pod uses'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : mount failed: exit status 32 Output: mount: /var/lib/kubelet/plugins/kubernetes.io/csi/x/globalmount: /dev/sdd already mounted or mount point busy.'
   source: https://github.com/kubernetes/mount-utils/blob/master/mount_linux.go
 - says: 'failed: Structure needs cleaning'
@@ -3266,8 +3379,8 @@ messages:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
   run:
-  - '# for XFS, with the pods stopped, a snapshot taken and the image mapped: xfs_repair -n <device>  # on the node that maps it'
-  - '# the same for ext4: e2fsck -n <device>  # on the node that maps it'
+  - {reads: 'xfs_repair -n <device>', on: 'the node that maps it', if: 'for XFS, with the pods stopped, a snapshot taken and the image mapped'}
+  - {reads: 'e2fsck -n <device>', on: 'the node that maps it', if: 'the same for ext4'}
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/x/globalmount: mount(2) system call failed: Structure needs cleaning.'
   source: https://github.com/util-linux/util-linux/blob/master/libmount/src/context_mount.c
 - says: 'unknown filesystem type ''{fs}'''
@@ -3275,7 +3388,8 @@ messages:
   means: 'the kernel of the node has no driver for {fs}, which the volume holds'
   cure: 'For xfs, ext4 or btrfs: load the module {fs}, or reboot the node if its kernel was updated since it started. For LVM2_member, crypto_LUKS or ceph_bluestore the volume holds something else than files: do not format it, see first who put that there.'
   look: ['Node status.nodeInfo.kernelVersion']
-  run: ['# for xfs, ext4 or btrfs: modprobe {fs}  # on {node}']
+  run:
+  - {changes: 'modprobe {fs}', on: '{node}', if: 'for xfs, ext4 or btrfs'}
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/x/globalmount: unknown filesystem type ''xfs''.'
   source: https://github.com/util-linux/util-linux/blob/master/libmount/src/context_mount.c
 - says: 'is write-protected but explicit read-write mode requested'
@@ -3284,8 +3398,8 @@ messages:
   cure: 'For a mirrored image see with "rbd mirror image status" which cluster is primary, and promote the image here only if the other one is demoted or lost for good. Otherwise see why the disk is read-only (blockdev --getro, dmesg).'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - '# for a mirrored image: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {pool}/<image>'
-  - '# otherwise: blockdev --getro <device> && dmesg -T | tail -30  # on {node}'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {pool}/<image>', if: 'for a mirrored image'}
+  - {reads: 'blockdev --getro <device> && dmesg -T | tail -30', on: '{node}', if: 'otherwise'}
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/x/globalmount: /dev/rbd3 is write-protected but explicit read-write mode requested.'
   source: https://github.com/util-linux/util-linux/blob/master/libmount/src/context_mount.c
 - says: 'New size results in too many block group descriptors'
@@ -3299,8 +3413,8 @@ messages:
   means: 'the mgr of Ceph, which removes deleted images, has itself no rights on the pools; the rights of the CSI user do not matter here'
   cure: 'See the rights of mgr.<name> with the command below. Give it the usual ones again: ceph auth caps mgr.<name> mon ''allow profile mgr'' osd ''allow *'' mds ''allow *''. The deletion then goes on by itself.'
   run:
-  - '# for the rights of each mgr: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get mgr.<name>'
-  - '# if it lacks them: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps mgr.<name> mon ''allow profile mgr'' osd ''allow *'' mds ''allow *'''
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get mgr.<name>', if: 'for the rights of each mgr'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps mgr.<name> mon ''allow profile mgr'' osd ''allow *'' mds ''allow *''', if: 'if it lacks them'}
   seen: 'volume deletion failed: rpc error: code = Internal desc = rados: ret=-1, Operation not permitted: "[errno 1] RBD permission error (error retrieving image from trash)"'
   source: https://github.com/ceph/ceph-csi/issues/4518
 - says: 'desc = staging path {path} does not exist on node'
@@ -3309,7 +3423,8 @@ messages:
   lasts: true
   means: 'this is MicroK8s, whose kubelet does not work in /var/lib/kubelet, and the CSI driver was not told so'
   cure: 'Set the directory of the kubelet to /var/snap/microk8s/common/var/lib/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart). The pods follow by themselves.'
-  run: ['kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/snap/microk8s/common/var/lib/kubelet"}}}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/snap/microk8s/common/var/lib/kubelet"}}}}'''}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = InvalidArgument desc = staging path /var/snap/microk8s/common/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount does not exist on node'
   source: https://github.com/rook/rook/issues/12219
 - says: 'desc = staging path {path} does not exist on node'
@@ -3318,7 +3433,8 @@ messages:
   lasts: true
   means: 'this is MicroK8s, whose kubelet does not work in /var/lib/kubelet, and the CSI driver was not told so'
   cure: 'Set ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart) to /var/snap/microk8s/common/var/lib/kubelet. The CSI pods follow by themselves.'
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH = /var/snap/microk8s/common/var/lib/kubelet']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = InvalidArgument desc = staging path /var/snap/microk8s/common/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount does not exist on node'
   source: 'https://github.com/rook/rook/issues/12219'
@@ -3328,8 +3444,8 @@ messages:
   cure: 'Run "modprobe ceph" on the node itself. If that works, add ceph to /etc/modules-load.d, so that it is loaded at every start. If the module does not exist, install the package with the further kernel modules (linux-modules-extra on Ubuntu) or another kernel. If it is built in, update ceph-csi.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
-  - 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf  # on {node}'
-  - '# if the module does not exist, on Ubuntu: apt-get install linux-modules-extra-$(uname -r)  # on {node}'
+  - {changes: 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf', on: '{node}'}
+  - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'if the module does not exist, on Ubuntu'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = an error (exit status 1) occurred while running modprobe args: [ceph]'
   source: https://github.com/ceph/ceph-csi/issues/4376
 - says: 'failed to decrypt DEK: cipher: message authentication failed'
@@ -3338,8 +3454,8 @@ messages:
   cure: 'Do not format or recreate anything: the data are whole. Put the old value of encryptionPassphrase back into the secret that the key store names (type metadata), from a backup or from the configuration tool that wrote it. Volumes that were made since then need the new value, so give each StorageClass a secret of its own.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.encryptionKMSID']
   run:
-  - '# first, since newer volumes need the present value: kubectl -n <namespace> get secret <name> -o yaml > passphrase-now.yaml'
-  - '# then, with the old value: kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}'''
+  - {reads: 'kubectl -n <namespace> get secret <name> -o yaml > passphrase-now.yaml', if: 'first, since newer volumes need the present value'}
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'then, with the old value'}
   seen: 'rpc error: code = Internal desc = failed to get passphrase for volume: failed to decrypt DEK: cipher: message authentication failed'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/kms/secretskms.go
 - says: 'unknown mounter type: "{type}", please specify mounter type'
@@ -3348,8 +3464,8 @@ messages:
   cure: 'Make the StorageClass again with krbd: in front of all options (for example krbd:read_from_replica=localize,crush_location=zone:a). Volumes that exist already carry the old text in volumeAttributes of their PersistentVolume.'
   look: ['StorageClass/{storageclass} parameters.mapOptions', 'StorageClass/{storageclass} parameters.unmapOptions']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with the prefix for krbd in front of the options: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the prefix for krbd in front of the options'}
   seen: 'rpc error: code = Internal desc = unknown mounter type: "read_from_replica=localize,crush_location=zone", please specify mounter type'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/rbd_attach.go
 - says: 'unknown mounter ''{mounter}''. Valid options are'
@@ -3357,8 +3473,8 @@ messages:
   means: 'parameter mounter of the CephFS StorageClass is {mounter}, which ceph-csi does not know'
   cure: 'Make the StorageClass again with mounter kernel or fuse, or without it, and then the waiting claims.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with kernel or fuse as mounter, or without it: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with kernel or fuse as mounter, or without it'}
   seen: 'rpc error: code = InvalidArgument desc = unknown mounter ''ceph''. Valid options are ''fuse'' and ''kernel'''
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go
 - says: 'stripeUnit must be specified when stripeCount is specified'
@@ -3366,8 +3482,8 @@ messages:
   means: 'the StorageClass has stripeCount without stripeUnit'
   cure: 'Make the StorageClass again with both parameters or with neither, and then the waiting claims.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with both stripeUnit and stripeCount, or with neither: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with both stripeUnit and stripeCount, or with neither'}
   seen: 'rpc error: code = InvalidArgument desc = stripeUnit must be specified when stripeCount is specified'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go
 - says: 'stripeCount must be specified when stripeUnit is specified'
@@ -3375,15 +3491,16 @@ messages:
   means: 'the StorageClass has stripeUnit without stripeCount'
   cure: 'Make the StorageClass again with both parameters or with neither, and then the waiting claims.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with both stripeUnit and stripeCount, or with neither: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with both stripeUnit and stripeCount, or with neither'}
   seen: 'rpc error: code = InvalidArgument desc = stripeCount must be specified when stripeUnit is specified'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go
 - says: 'desc = image is in primary state'
   lasts: true
   means: 'a VolumeReplication asks to copy this image anew from the other site (resync), but the image is the primary one here'
   cure: 'Find out which site has the data that count, before anything is overwritten. Then set replicationState of the VolumeReplication here to secondary, which demotes the image; only after that resync.'
-  run: ['# only if the data of the other site count, since a resync overwrites those here: kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"secondary"}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"secondary"}}''', if: 'only if the data of the other site count, since a resync overwrites those here'}
   seen: 'failed to resync volume: rpc error: code = InvalidArgument desc = image is in primary state'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/replication.go
 - says: 'scheduling is only supported for snapshot mode'
@@ -3391,8 +3508,8 @@ messages:
   means: 'the VolumeReplicationClass has schedulingInterval, but mirrors by journal, which needs no schedule'
   cure: 'Remove schedulingInterval and schedulingStartTime from the VolumeReplicationClass, or set mirroringMode to snapshot there. The class must be made again, since its parameters are fixed.'
   run:
-  - '# for the class of the VolumeReplication: kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml'
-  - '# without the schedule in the file, or with snapshot as mirroringMode: kubectl replace --force -f replicationclass.yaml'
+  - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
+  - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'without the schedule in the file, or with snapshot as mirroringMode'}
   seen: 'rpc error: code = InvalidArgument desc = scheduling is only supported for snapshot mode'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/replication.go
 - says: 'computed topology label prefix "{prefix}" for node exceeds length limits'
@@ -3400,8 +3517,8 @@ messages:
   means: 'the name of the CSI driver is too long for topology labels: {prefix} has more than 63 characters'
   cure: 'Switch topology off for this driver, or install it in a namespace (or under a name) that is shorter. Volumes keep the name of the driver that made them, so do not rename a driver in use.'
   run:
-  - '# to switch topology off, up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}'''
-  - '# to switch topology off, from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}'''
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'to switch topology off, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'to switch topology off, from Rook 1.20'}
   seen: 'computed topology label prefix "topology.a-very-long-name-of-a-namespace-for-storage.rbd.csi.ceph.com" for node exceeds length limits'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/topology.go
 - says: 'timestamp read from file does not match what was written'
@@ -3409,8 +3526,8 @@ messages:
   means: 'the check of ceph-csi reads other data from the volume than it wrote a moment ago: Ceph or the mount on this node does not work rightly'
   cure: 'Stop writing programs on this volume if you can, and look at ceph health detail and at the kernel log of the node. Move the pod to another node, which mounts the volume anew; compare the data with a backup before you go on.'
   run:
-  - '# to move the pod to another node: kubectl cordon {node} && kubectl -n {claim_ns} delete pod <pod>'
-  - 'dmesg -T | tail -30  # on {node}'
+  - {disrupts: 'kubectl cordon {node} && kubectl -n {claim_ns} delete pod <pod>', if: 'to move the pod to another node'}
+  - {reads: 'dmesg -T | tail -30', on: '{node}'}
   seen: 'volume condition abnormal: timestamp read from file does not match what was written'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/health-checker/filechecker.go
 - says: 'does not have the encrypted inode flag set. Encryption init must have failed'
@@ -3422,7 +3539,8 @@ messages:
 - says: 'desc = Quiesce operation is in progress'
   means: 'CephFS still halts writing for another group snapshot of these volumes'
   cure: 'Wait: the snapshot controller tries again by itself. If it never ends, see with "ceph fs quiesce FS --query" which set hangs, mostly because a client does not answer.'
-  run: ['# if it never ends: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs quiesce {filesystem} --query']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs quiesce {filesystem} --query', if: 'if it never ends'}
   seen: 'Failed to create group snapshot content: rpc error: code = Internal desc = Quiesce operation is in progress'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/groupcontrollerserver.go
 - says: 'could not insert ''{module}'': Operation not permitted'
@@ -3431,8 +3549,8 @@ messages:
   means: 'Talos lets no container load kernel modules, so {module} must be loaded by the machine configuration'
   cure: 'Add {module} to machine.kernel.modules of the node with talosctl patch machineconfig; most modules for Ceph are part of Talos. The node loads it without a reboot, then restart the pod.'
   run:
-  - '# with the address by which talosctl knows {node}: talosctl -n <address> patch machineconfig --mode no-reboot --patch ''{"machine":{"kernel":{"modules":[{"name":"{module}"}]}}}'''
-  - '# then: kubectl -n {object_ns} delete pod <pod>'
+  - {disrupts: 'talosctl -n <address> patch machineconfig --mode no-reboot --patch ''{"machine":{"kernel":{"modules":[{"name":"{module}"}]}}}''', if: 'with the address by which talosctl knows {node}'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod <pod>', if: 'then'}
   seen: 'modprobe: ERROR: could not insert ''rbd'': Operation not permitted'
   source: https://github.com/siderolabs/talos/issues/9320
 - says: 'cephfs.csi.ceph.com not found in the list of registered CSI drivers'
@@ -3441,7 +3559,8 @@ messages:
   releases: 'rook <1.20'
   means: 'the CephFS driver is switched off, so no node can mount volumes of CephFS'
   cure: 'Set ROOK_CSI_ENABLE_CEPHFS to "true" in ConfigMap rook-ceph-operator-config. The operator then starts the driver on all nodes by itself.'
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_CEPHFS":"true"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_CEPHFS":"true"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_CEPHFS = true']
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.cephfs.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/blob/v1.19.0/deploy/examples/operator.yaml
@@ -3451,7 +3570,8 @@ messages:
   releases: 'rook <1.20'
   means: 'the RBD driver is switched off, so no node can mount block volumes'
   cure: 'Set ROOK_CSI_ENABLE_RBD to "true" in ConfigMap rook-ceph-operator-config. The operator then starts the driver on all nodes by itself.'
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_RBD":"true"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_RBD":"true"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_RBD = true']
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/blob/v1.19.0/deploy/examples/operator.yaml
@@ -3461,7 +3581,8 @@ messages:
   releases: 'rook <1.20'
   means: 'the CephFS driver is switched off, so nobody creates this volume'
   cure: 'Set ROOK_CSI_ENABLE_CEPHFS to "true" in ConfigMap rook-ceph-operator-config. The claim is served as soon as the driver runs.'
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_CEPHFS":"true"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_CEPHFS":"true"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_CEPHFS = true']
   seen: 'Waiting for a volume to be created either by the external provisioner ''rook-ceph.cephfs.csi.ceph.com'' or manually by the system administrator.'
   source: https://github.com/rook/rook/blob/v1.19.0/deploy/examples/operator.yaml
@@ -3471,7 +3592,8 @@ messages:
   releases: 'rook <1.20'
   means: 'the RBD driver is switched off, so nobody creates this volume'
   cure: 'Set ROOK_CSI_ENABLE_RBD to "true" in ConfigMap rook-ceph-operator-config. The claim is served as soon as the driver runs.'
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_RBD":"true"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_RBD":"true"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_RBD = true']
   seen: 'Waiting for a volume to be created either by the external provisioner ''rook-ceph.rbd.csi.ceph.com'' or manually by the system administrator.'
   source: https://github.com/rook/rook/blob/v1.19.0/deploy/examples/operator.yaml
@@ -3481,7 +3603,8 @@ messages:
   releases: 'rook <1.20'
   means: 'the NFS driver is switched off, as it is by default, so nobody creates this volume'
   cure: 'Set ROOK_CSI_ENABLE_NFS to "true" in ConfigMap rook-ceph-operator-config. The claim is served as soon as the driver runs.'
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_NFS":"true"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_NFS":"true"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_NFS = true']
   seen: 'Waiting for a volume to be created either by the external provisioner ''rook-ceph.nfs.csi.ceph.com'' or manually by the system administrator.'
   source: https://github.com/rook/rook/blob/v1.19.0/deploy/examples/operator.yaml
@@ -3491,8 +3614,8 @@ messages:
   means: 'the kubelet of k0s keeps its files in /var/lib/k0s/kubelet, and driver {driver} registers in another directory'
   cure: 'Set the directory of the kubelet to /var/lib/k0s/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If k0s was started with --data-dir or --kubelet-root-dir, take that directory.'
   run:
-  - '# up to Rook 1.19, unless k0s was given another directory: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/lib/k0s/kubelet"}}'''
-  - '# the same from Rook 1.20: kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/lib/k0s/kubelet"}}}}'''
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/lib/k0s/kubelet"}}''', if: 'up to Rook 1.19, unless k0s was given another directory'}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/lib/k0s/kubelet"}}}}''', if: 'the same from Rook 1.20'}
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://docs.k0sproject.io/stable/storage/
 - says: 'CSINode {node_name} does not contain driver {...}csi.ceph.com'
@@ -3501,8 +3624,8 @@ messages:
   means: 'the kubelet of k0s on {node_name} keeps its files in /var/lib/k0s/kubelet, and the CSI driver registers in another directory'
   cure: 'Set the directory of the kubelet to /var/lib/k0s/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If k0s was started with --data-dir or --kubelet-root-dir, take that directory.'
   run:
-  - '# up to Rook 1.19, unless k0s was given another directory: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/lib/k0s/kubelet"}}'''
-  - '# the same from Rook 1.20: kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/lib/k0s/kubelet"}}}}'''
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/lib/k0s/kubelet"}}''', if: 'up to Rook 1.19, unless k0s was given another directory'}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/lib/k0s/kubelet"}}}}''', if: 'the same from Rook 1.20'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : CSINode worker-1 does not contain driver rook-ceph.rbd.csi.ceph.com'
   source: https://docs.k0sproject.io/stable/storage/
 - says: 'registered CSI drivers'
@@ -3511,7 +3634,8 @@ messages:
   lasts: true
   means: 'the kubelet of MicroK8s keeps its files in /var/snap/microk8s/common/var/lib/kubelet, and the CSI driver registers in another directory'
   cure: 'Set the directory of the kubelet to /var/snap/microk8s/common/var/lib/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config.'
-  run: ['kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/snap/microk8s/common/var/lib/kubelet"}}}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/snap/microk8s/common/var/lib/kubelet"}}}}'''}
   seen: 'driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/issues/12219
 - says: 'registered CSI drivers'
@@ -3520,7 +3644,8 @@ messages:
   lasts: true
   means: 'the kubelet of MicroK8s keeps its files in /var/snap/microk8s/common/var/lib/kubelet, and the CSI driver registers in another directory'
   cure: 'Set ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart) to /var/snap/microk8s/common/var/lib/kubelet. The CSI pods follow by themselves.'
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH = /var/snap/microk8s/common/var/lib/kubelet']
   seen: 'driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: 'https://github.com/rook/rook/issues/12219'
@@ -3531,7 +3656,8 @@ messages:
   means: 'the Ceph daemons are reached through a Multus network, into which this node itself has no way'
   cure: 'Give every node an address on the public network of Multus, or a route to the addresses of its pods: volumes are mounted by the node, not by a pod. With macvlan the node needs a macvlan interface of its own, since it does not reach pods through the master interface.'
   look: ['CephCluster spec.network.selectors.public', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run: ['# to see whether the node has a way there: ip route get <public address of an osd>  # on {node}']
+  run:
+  - {reads: 'ip route get <public address of an osd>', on: '{node}', if: 'to see whether the node has a way there'}
   seen: 'rbd: sysfs write failed rbd: map failed: (110) Connection timed out'
   source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/network-providers.md
 - says: 'mount error 110'
@@ -3541,7 +3667,8 @@ messages:
   means: 'the Ceph daemons are reached through a Multus network, into which this node itself has no way'
   cure: 'Give every node an address on the public network of Multus, or a route to the addresses of its pods: volumes are mounted by the node, not by a pod. With macvlan the node needs a macvlan interface of its own, since it does not reach pods through the master interface.'
   look: ['CephCluster spec.network.selectors.public', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run: ['# to see whether the node has a way there: ip route get <public address of an osd>  # on {node}']
+  run:
+  - {reads: 'ip route get <public address of an osd>', on: '{node}', if: 'to see whether the node has a way there'}
   seen: 'mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/network-providers.md
 - says: 'map failed: (22) Invalid argument'
@@ -3550,7 +3677,8 @@ messages:
   means: 'the CephCluster asks for encryption on the wire, and the kernel of this node does not take that option, mostly because it is older than 5.11'
   cure: 'Install kernel 5.11 or later on every node that mounts volumes (CentOS and RHEL from 8.4 on have it as well). If that cannot be, set spec.network.connections.encryption.enabled of the CephCluster to false.'
   look: ['Node status.nodeInfo.kernelVersion']
-  run: ['# if the kernel must stay, and traffic may go unencrypted: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"encryption":{"enabled":false}}}}}''']
+  run:
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"encryption":{"enabled":false}}}}}''', if: 'if the kernel must stay, and traffic may go unencrypted'}
   seen: 'rbd: sysfs write failed rbd: map failed: (22) Invalid argument'
   source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - says: 'mount error 22'
@@ -3559,7 +3687,8 @@ messages:
   means: 'the CephCluster asks for encryption on the wire, and the kernel of this node does not take that option, mostly because it is older than 5.11'
   cure: 'Install kernel 5.11 or later on every node that mounts volumes (CentOS and RHEL from 8.4 on have it as well). If that cannot be, set spec.network.connections.encryption.enabled of the CephCluster to false.'
   look: ['Node status.nodeInfo.kernelVersion']
-  run: ['# if the kernel must stay, and traffic may go unencrypted: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"encryption":{"enabled":false}}}}}''']
+  run:
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"encryption":{"enabled":false}}}}}''', if: 'if the kernel must stay, and traffic may go unencrypted'}
   seen: 'mount error 22 = Invalid argument'
   source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - says: 'mount error: no mds (Metadata Server) is up'
@@ -3575,7 +3704,8 @@ messages:
   means: 'placement groups of Ceph are inactive, and an earlier request for this volume waits for them'
   cure: 'Bring the OSDs back that hold the inactive placement groups. The volume is served afterwards; if it is not, restart the provisioner pods, which drops the old request.'
   look: ['Pods {ns} app=rook-ceph-osd']
-  run: ['# if it still hangs when the placement groups are active: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'if it still hangs when the placement groups are active'}
   seen: 'rpc error: code = Aborted desc = an operation with the given Volume ID pvc-11111111-2222-3333-4444-555555555555 already exists'
   source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-csi-common-issues.md
 - says: 'an operation with the given Volume ID'
@@ -3583,7 +3713,8 @@ messages:
   lasts: true
   means: 'an OSD is full, so Ceph takes no more writes, and every request of the CSI driver that writes hangs'
   cure: 'Make room first, by more OSDs or by deleting data that nobody needs. The request is repeated by itself; if it stays, restart the provisioner pods, which drops the old one.'
-  run: ['# if it still hangs when there is room: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'if it still hangs when there is room'}
   seen: 'rpc error: code = Aborted desc = an operation with the given Volume ID pvc-11111111-2222-3333-4444-555555555555 already exists'
   source: 'https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-csi-common-issues.md'
 - says: 'code = DeadlineExceeded desc = context deadline exceeded'
@@ -3600,7 +3731,8 @@ messages:
   lasts: true
   means: 'an OSD is full, so Ceph takes no more writes, and every request of the CSI driver that writes hangs'
   cure: 'Make room first, by more OSDs or by deleting data that nobody needs. The request is repeated by itself; if it stays, restart the provisioner pods, which drops the old one.'
-  run: ['# if it still hangs when there is room: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'if it still hangs when there is room'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: 'https://github.com/ceph/ceph-csi/issues/2104'
 - says: 'desc = context deadline exceeded'
@@ -3618,9 +3750,9 @@ messages:
   cure: 'Open ports 3300 and 6789 (monitors) and 6800-7568 (OSDs, MDS, mgr) of the Ceph nodes for the addresses of the Kubernetes nodes. If monitors of the external cluster were moved, correct their addresses in the ConfigMap rook-ceph-mon-endpoints, which the import script does not overwrite, and restart the operator.'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
-  - '# if firewalld closes them: firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload  # on each host of Ceph'
-  - '# if monitors were moved: kubectl -n {ns} edit configmap rook-ceph-mon-endpoints'
-  - '# after that: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
+  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph', if: 'if firewalld closes them'}
+  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if monitors were moved'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/external-cluster/external-cluster.md
 - says: 'Module rbd not found in directory /lib/modules/{...}-rpi'
@@ -3629,9 +3761,9 @@ messages:
   cure: 'Update the kernel of the node (apt full-upgrade) and restart it; newer ones bring rbd. Drain the node first.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
-  - '# first: kubectl drain {node} --ignore-daemonsets'
-  - '# then: apt update && apt full-upgrade && reboot  # on {node}'
-  - '# when it is back: kubectl uncordon {node}'
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'first'}
+  - {disrupts: 'apt update && apt full-upgrade && reboot', on: '{node}', if: 'then'}
+  - {changes: 'kubectl uncordon {node}', if: 'when it is back'}
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/6.6.31+rpt-rpi-v8'
   source: https://github.com/raspberrypi/linux/issues/6224
 - says: 'mount.nfs: Failed to resolve server {server}:'
@@ -3640,8 +3772,8 @@ messages:
   cure: 'Write the IP address of the server where the volume or StorageClass names {server}; for a Service of the cluster that is its ClusterIP. Names that end in svc.cluster.local are known to pods only.'
   look: ['StorageClass/{storageclass} parameters.server']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if the StorageClass names {server}, with its IP address there: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if the StorageClass names {server}, with its IP address there'}
   seen: 'mount.nfs: Failed to resolve server nfs-server.default.svc.cluster.local: Name or service not known'
   source: https://github.com/kubernetes/examples/issues/390
 - says: 'sourceVolumeMode is required once set'
@@ -3669,9 +3801,9 @@ messages:
   means: 'the CSI-Addons controller has no connection to the csi-addons container on node {node_name}'
   cure: 'Give controller and containers the same release of CSI-Addons, and look whether each node plugin pod has a CSIAddonsNode. If one is missing, restart that pod; if none exist, switch csi-addons on for the driver.'
   run:
-  - '# if only this node has no CSIAddonsNode: kubectl -n {operator_ns} delete pod <pod with csi-addons on that node>'
-  - '# if none has one, up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}'''
-  - '# if none has one, from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":true}}'''
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod with csi-addons on that node>', if: 'if only this node has no CSIAddonsNode'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'if none has one, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'if none has one, from Rook 1.20'}
   seen: 'Failed to make node request: node Client not found for "worker-1" nodeID'
   source: https://github.com/rook/rook/issues/14094
 - says: 'no leader found for driver "{driver}"'
@@ -3685,7 +3817,8 @@ messages:
   lasts: true
   means: 'the claim still carries the label by which the VolumeGroupReplication {group} takes volumes in, so it may not be deleted'
   cure: 'Remove that label from the claim; its deletion then goes on by itself.'
-  run: ['# if the claim is really to go, as its deletion then goes on: kubectl -n {claim_ns} label pvc {claim} <label>-']
+  run:
+  - {changes: 'kubectl -n {claim_ns} label pvc {claim} <label>-', if: 'if the claim is really to go, as its deletion then goes on'}
   seen: 'PersistentVolumeClaim is part of the group(db/vgr-1) using matching label selector. Remove label from PersistentVolumeClaim (db/data-0) to allow deletion'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/volumegroupreplication_controller.go
 - says: 'mon_addr={monitors}:6789,{...}ms_mode='
@@ -3694,8 +3827,8 @@ messages:
   cure: 'Remove ms_mode from spec.csi.cephfs.kernelMountOptions of the CephCluster and from mountOptions of the StorageClass. If the cluster has requireMsgr2 or encryption, keep it: then the monitors must stand with port 3300 in ConfigMap rook-ceph-mon-endpoints, which Rook writes when a monitor is replaced.'
   look: ['CephCluster spec.csi.cephfs.kernelMountOptions', 'CephCluster spec.network.connections']
   run:
-  - '# without requireMsgr2 and encryption, if ms_mode is the only option there: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":null}}}}'''
-  - '# without requireMsgr2 and encryption, if mountOptions have it: kubectl edit storageclass/{storageclass} pv/{pv}'
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":null}}}}''', if: 'without requireMsgr2 and encryption, if ms_mode is the only option there'}
+  - {changes: 'kubectl edit storageclass/{storageclass} pv/{pv}', if: 'without requireMsgr2 and encryption, if mountOptions have it'}
   seen: 'mount args: [-t ceph csi-cephfs-node@1b2c.myfs=/volumes/csi/csi-vol-1/2 /var/lib/kubelet/globalmount -o mon_addr=192.0.2.5:6789/192.0.2.6:6789,secretfile=/tmp/csi/keys/keyfile-4,ms_mode=prefer-crc,_netdev] stderr: mount error: no mds (Metadata Server) is up'
   source: https://github.com/rook/rook/issues/15223
 - says: 'mount args: [-t ceph {monitors}:6789:/{...}ms_mode='
@@ -3704,8 +3837,8 @@ messages:
   cure: 'Remove ms_mode from spec.csi.cephfs.kernelMountOptions of the CephCluster and from mountOptions of the StorageClass. If the cluster has requireMsgr2 or encryption, keep it: then the monitors must stand with port 3300 in ConfigMap rook-ceph-mon-endpoints, which Rook writes when a monitor is replaced.'
   look: ['CephCluster spec.csi.cephfs.kernelMountOptions', 'CephCluster spec.network.connections']
   run:
-  - '# without requireMsgr2 and encryption, if ms_mode is the only option there: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":null}}}}'''
-  - '# without requireMsgr2 and encryption, if mountOptions have it: kubectl edit storageclass/{storageclass} pv/{pv}'
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":null}}}}''', if: 'without requireMsgr2 and encryption, if ms_mode is the only option there'}
+  - {changes: 'kubectl edit storageclass/{storageclass} pv/{pv}', if: 'without requireMsgr2 and encryption, if mountOptions have it'}
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.236.204:6789,10.43.201.250:6789:/volumes/csi/csi-vol-0/e2 /var/lib/kubelet/x/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-1,mds_namespace=myfs,ms_mode=prefer-crc,_netdev] stderr: '
   source: https://github.com/rook/rook/issues/15223
 - says: 'fuse: unknown option(s): `-o nonempty'
@@ -3714,8 +3847,8 @@ messages:
   cure: 'Update ceph-csi to 3.15 or later (Rook 1.18 brings it). Until then set mounter: kernel in the StorageClass for new volumes, if the nodes have kernel 4.17 or later.'
   look: ['Node status.nodeInfo.kernelVersion', 'StorageClass/{storageclass} parameters.mounter']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# until the update, if all nodes have kernel 4.17, with kernel as mounter: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'until the update, if all nodes have kernel 4.17, with kernel as mounter'}
   seen: 'ceph-fuse[50877]: starting ceph client fuse: unknown option(s): `-o nonempty'' ceph-fuse[50877]: fuse failed to start'
   source: https://github.com/ceph/ceph-csi/pull/5460
 - says: 'fuse: unknown option `{option}'
@@ -3724,9 +3857,9 @@ messages:
   cure: 'Remove {option} from fuseMountOptions of the StorageClass or of the configuration of the CSI driver. Options stand there without dashes, with commas between them. Volumes that exist keep what their StorageClass had: see spec.csi.volumeAttributes of the PersistentVolume.'
   look: ['StorageClass/{storageclass} parameters.fuseMountOptions', 'CephCluster spec.csi.cephfs.fuseMountOptions']
   run:
-  - '# if the CephCluster has {option}: kubectl -n {ns} edit cephcluster {cluster}'
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if the StorageClass has it, without {option} in the file: kubectl replace --force -f {storageclass}.yaml'
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the CephCluster has {option}'}
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if the StorageClass has it, without {option} in the file'}
   seen: 'ceph-fuse[649388]: starting ceph client fuse: unknown option `setuser=appops'' ceph-fuse[649388]: fuse failed to start'
   source: https://github.com/ceph/ceph-csi/issues/4478
 - says: 'MountVolume.MountDevice failed{...}an operation with the given Volume ID'
@@ -3738,7 +3871,8 @@ messages:
   look:
   - 'ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_HOST_NETWORK'
   - 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
-  run: ['# when every node reaches the public network, before Rook 1.20: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_HOST_NETWORK":"true"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_HOST_NETWORK":"true"}}''', if: 'when every node reaches the public network, before Rook 1.20'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-76c24577" : rpc error: code = Aborted desc = an operation with the given Volume ID 0001-0009-rook-ceph-0000000000000002-1793a77d already exists'
   source: https://github.com/rook/rook/issues/16427
 - says: 'ailed to lock volume ID {volume}: rados: ret=-1,'
@@ -3746,8 +3880,8 @@ messages:
   means: 'the Ceph user of the node plugin may not lock objects in the metadata pool, which encrypted CephFS volumes need'
   cure: 'Give client.csi-cephfs-node the capability osd "allow rwx tag cephfs metadata=*, allow rw tag cephfs data=*". Rook 1.18 and later does so by itself in its own cluster, but not for an external one. "ceph auth caps" replaces all capabilities, so repeat the others that "ceph auth get" shows.'
   run:
-  - 'ceph auth get client.csi-cephfs-node | grep caps  # on a host of Ceph, or in the toolbox'
-  - '# repeating the other rights that it shows: ceph auth caps client.csi-cephfs-node mon ''allow r'' mgr ''allow rw'' mds ''allow rw'' osd ''allow rwx tag cephfs metadata=*, allow rw tag cephfs data=*''  # on a host of Ceph, or in the toolbox'
+  - {reads: 'ceph auth get client.csi-cephfs-node | grep caps', on: 'a host of Ceph, or in the toolbox'}
+  - {changes: 'ceph auth caps client.csi-cephfs-node mon ''allow r'' mgr ''allow rw'' mds ''allow rw'' osd ''allow rwx tag cephfs metadata=*, allow rw tag cephfs data=*''', on: 'a host of Ceph, or in the toolbox', if: 'repeating the other rights that it shows'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = Failed to lock volume ID 0001-0009-rook-ceph-0000000000000001-d71d2949: rados: ret=-1, Operation not permitted'
   source: https://github.com/ceph/ceph-csi/issues/4728
 - says: 'ailed to lock volume ID {volume}: rados: ret=-36'
@@ -3769,7 +3903,8 @@ messages:
   lasts: true
   means: 'the ConfigMap that is mounted at /etc/ceph has no key named keyring, so the driver tries to make this file and may not'
   cure: 'Add the key keyring with an empty value to ConfigMap ceph-config, beside ceph.conf; the pods start with it at their next try.'
-  run: ['kubectl -n {object_ns} patch configmap ceph-config --type merge -p ''{"data":{"keyring":""}}''']
+  run:
+  - {changes: 'kubectl -n {object_ns} patch configmap ceph-config --type merge -p ''{"data":{"keyring":""}}'''}
   seen: 'F0307 04:14:48.391716 2616501 cephcsi.go:242] failed to write ceph configuration file (open /etc/ceph/keyring: read-only file system)'
   source: https://github.com/ceph/ceph-csi/issues/6252
 - says: 'found in the list of registered CSI drivers'
@@ -3778,16 +3913,17 @@ messages:
   means: 'node {node} has the taint {value}, and if the driver does not tolerate it, no pod of its node plugin runs there'
   cure: 'Give the node plugin a toleration for the taint: drivers.*.nodePlugin.tolerations in the values of the chart ceph-csi-drivers (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS of ConfigMap rook-ceph-operator-config; chart ceph-csi-rbd: nodeplugin.tolerations). A plugin that started before the taint came went on running until its first restart.'
   run:
-  - '# up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# from Rook 1.20 without Helm, for nodePlugin.tolerations: kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>'
-  - '# if the taint is not wanted: kubectl taint nodes {node} {value}-'
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20 without Helm, for nodePlugin.tolerations'}
+  - {changes: 'kubectl taint nodes {node} {value}-', if: 'if the taint is not wanted'}
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/AMD-AGI/Primus-SaFE/pull/730
 - says: '"error": "invalid driver name"'
   lasts: true
   means: 'another installation already has a CSI driver of this name: the CSIDriver object exists, and this operator did not make it'
   cure: 'See who made it: the annotation csi.ceph.io/ownerref names the Driver that owns it. If that one is in use, choose another name. If it is left over from an earlier installation and no other driver pods run, delete the CSIDriver object; that touches no volume, and the operator writes it again.'
-  run: ['# only if it is left over and no other driver pods run: kubectl delete csidriver <name>']
+  run:
+  - {changes: 'kubectl delete csidriver <name>', if: 'only if it is left over and no other driver pods run'}
   seen: '{"level": "error", "msg": "Reconciler error", "controller": "driver", "name": "rook-ceph.rbd.csi.ceph.com", "error": "invalid driver name"}'
   source: https://github.com/rook/rook/issues/17880
 
@@ -3797,8 +3933,8 @@ messages:
   cure: 'Run "rbd pool init" for the pool of the StorageClass, which harms nothing, then restart the provisioner pods, which drops the old request. If it hangs again, open the way from the provisioner to ports 6800 to 7568 of all OSDs.'
   look: ['StorageClass/{storageclass} parameters.pool']
   run:
-  - '# for a volume of RBD, not of CephFS: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd pool init {pool}'
-  - '# then: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)'''
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd pool init {pool}', if: 'for a volume of RBD, not of CephFS'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'then'}
   seen: 'rpc error: code = Aborted desc = an operation with the given Volume ID pvc-11111111-2222-3333-4444-555555555555 already exists'
   source: https://github.com/rook/rook/issues/8696
 - says: "xfs_repair' found errors on device {device} but could not correct them"
@@ -3806,7 +3942,8 @@ messages:
   means: 'the XFS of the volume still has writes in its log, as after a loss of power, and xfs_repair refuses such a log; only a mount replays it'
   cure: 'Map the image on a node where nobody uses it, mount it once by hand, and unmount and unmap it again: the mount replays the log, and the pod then starts. Never use xfs_repair -L before that, which throws the last writes away. Ceph-CSI 2.0.1 and later mount first by themselves: update if an older one runs.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
-  run: ['# with the image mapped where nobody uses it: mount <device> <empty folder> && umount <empty folder>  # on the node that maps it']
+  run:
+  - {disrupts: 'mount <device> <empty folder> && umount <empty folder>', on: 'the node that maps it', if: 'with the image mapped where nobody uses it'}
   seen: "GRPC error: rpc error: code = Internal desc = 'xfs_repair' found errors on device /dev/rbd0 but could not correct them: Phase 1 - find and verify superblock..."
   source: https://github.com/rook/rook/issues/4914
 - says: 'volumeMounts[{number}].name: Not found: "ceph-csi-kms-config"'
@@ -3815,8 +3952,8 @@ messages:
   means: 'encryption of volumes is switched on, and the ceph-csi-operator 0.1.0 of this release of Rook forgets the name of a volume then, so Kubernetes refuses the pods of the CSI drivers as invalid'
   cure: 'If no volume is encrypted, set CSI_ENABLE_ENCRYPTION to "false" in ConfigMap rook-ceph-operator-config. Otherwise update Rook to 1.17 or later, which has a newer ceph-csi-operator; until then set ROOK_USE_CSI_OPERATOR to "false" there, and Rook deploys the drivers itself.'
   run:
-  - '# if no volume is encrypted: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_ENCRYPTION":"false"}}'''
-  - '# otherwise, until Rook is updated: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}'''
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_ENCRYPTION":"false"}}''', if: 'if no volume is encrypted'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'otherwise, until Rook is updated'}
   seen: 'DaemonSet.apps "rook-ceph.rbd.csi.ceph.com-nodeplugin" is invalid: [spec.template.spec.volumes[10].name: Required value, spec.template.spec.containers[0].volumeMounts[9].name: Not found: "ceph-csi-kms-config"]'
   source: https://github.com/ceph/ceph-csi-operator/issues/146
 - says: 'the source volume {volume} for PVC {claim} is handled by a different CSI driver than requested by StorageClass {class}'
@@ -3829,7 +3966,8 @@ messages:
   means: 'volume {volume}, which claim {claim} names, belongs to another claim: {claim} was deleted and made again, and no longer owns it'
   cure: 'See which claim owns the volume and copy that one. To give the volume back to the new claim, its claimRef must be emptied by hand, once nobody uses the volume.'
   look: ['PersistentVolume/{volume} spec.claimRef.namespace', 'PersistentVolume/{volume} spec.claimRef.name']
-  run: ['# to give it back, once nobody uses it: kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":null}}''']
+  run:
+  - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":null}}''', if: 'to give it back, once nobody uses it'}
   seen: 'the source volume pvc-1 for PVC shop/data is bound to a different PVC than requested'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'the source volume {volume} for PVC {claim} status is "{phase}", should instead be'
@@ -3846,16 +3984,16 @@ messages:
   means: 'the StorageClass names the file system twice, with the old parameter fstype and the new csi.storage.k8s.io/fstype'
   cure: 'Delete the StorageClass and make it again with csi.storage.k8s.io/fstype alone. Existing volumes are not touched.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# without the old parameter fstype: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'without the old parameter fstype'}
   seen: 'failed to provision volume with StorageClass "block": fstype specified in parameters with both "fstype" and "csi.storage.k8s.io/fstype" keys'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'secrets specified in parameters with both "csi" and'
   means: 'the class names the same secret twice, with the old parameters csi...SecretName and the new ones csi.storage.k8s.io/...-secret-name'
   cure: 'Delete the class and make it again with the csi.storage.k8s.io/ parameters alone. Existing volumes are not touched.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if it is the StorageClass, with the csi.storage.k8s.io/ parameters alone: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with the csi.storage.k8s.io/ parameters alone'}
   seen: 'failed to get name and namespace template from params: Provisioner secrets specified in parameters with both "csi" and "csi.storage.k8s.io/" keys'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: '"{namespace}" is not a valid namespace name'
@@ -3863,8 +4001,8 @@ messages:
   means: 'the class looks for its secret in namespace "{namespace}", which is no possible name of a namespace'
   cure: 'Delete the class and make it again with the namespace of the CephCluster in the parameters csi.storage.k8s.io/...-secret-namespace. Existing volumes are not touched.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if it is the StorageClass, with {ns} in every secret-namespace: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with {ns} in every secret-namespace'}
   seen: 'failed to provision volume with StorageClass "block": "rook_ceph" is not a valid namespace name'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'created volume capacity {got} less than requested capacity {wanted}'
@@ -3878,14 +4016,15 @@ messages:
   means: 'driver {driver} can make a volume larger only while no pod uses it, and a pod does'
   cure: 'Scale the workload that mounts the claim to zero, wait until the claim has its new size, then start the workload again. The data stays.'
   run:
-  - '# for the workload that mounts the claim: kubectl -n {claim_ns} scale <workload> --replicas=0'
-  - '# when the claim has its new size: kubectl -n {claim_ns} scale <workload> --replicas=<count>'
+  - {disrupts: 'kubectl -n {claim_ns} scale <workload> --replicas=0', if: 'for the workload that mounts the claim'}
+  - {changes: 'kubectl -n {claim_ns} scale <workload> --replicas=<count>', if: 'when the claim has its new size'}
   seen: 'Unable to expand shop/data because CSI driver disk.example.com only supports offline expansion and volume is currently in-use'
   source: https://github.com/kubernetes-csi/external-resizer/blob/master/pkg/controller/controller.go
 - says: 'label selector {selector} for group snapshot not applied to any PVC'
   means: 'the VolumeGroupSnapshot takes claims with the label {selector}, and no claim in its namespace has it'
   cure: 'Label the claims that belong to the group, or correct spec.source.selector; the snapshot is tried again.'
-  run: ['# for each claim that belongs to the group: kubectl -n {object_ns} label pvc <claim> <label>=<value>']
+  run:
+  - {changes: 'kubectl -n {object_ns} label pvc <claim> <label>=<value>', if: 'for each claim that belongs to the group'}
   seen: 'failed to create group snapshot content with error label selector app=shop for group snapshot not applied to any PVC'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/groupsnapshot_controller_helper.go
 - says: 'Volume CSI driver ({driver}) mismatch with VolumeGroupSnapshotClass ({other})'
@@ -3912,19 +4051,22 @@ messages:
   means: 'claim {claim} names volume {volume}, but the volume does not name the claim, as after a claim was restored from a backup or made again by hand'
   cure: 'Compare claimRef of the volume with the name and uid of the claim. If no other claim uses the volume, remove uid and resourceVersion from claimRef, so that Kubernetes binds the two again.'
   look: ['PersistentVolume/{volume} spec.claimRef']
-  run: ['# if no other claim uses the volume, with Retain so that its data cannot go: kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''']
+  run:
+  - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'if no other claim uses the volume, with Retain so that its data cannot go'}
   seen: 'binding between PV pvc-1 and PVC data is broken'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'failed to enable mirroring on image "{image}": parent image "{parent}" is not enabled for mirroring'
   means: 'the volume was cloned from {parent}, which is not mirrored, and Ceph mirrors a clone only together with its parent'
   cure: 'Create the VolumeReplication of the source claim first. Or make the volume independent with "rbd flatten", which copies the data of the parent into it and needs that much space.'
-  run: ['# if the source is not to be mirrored, and the pool has room for the copy: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {image}']
+  run:
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {image}', if: 'if the source is not to be mirrored, and the pool has room for the copy'}
   seen: 'system is not in a state required for the operation''s execution: failed to enable mirroring on image "replicapool/csi-vol-2": parent image "replicapool/csi-vol-1" is not enabled for mirroring'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/mirror.go
 - says: 'failed to enable mirroring on image "{image}": parent is in trash'
   means: 'the volume was cloned from one that is deleted by now, and Ceph mirrors a clone only together with its parent'
   cure: 'Make the volume independent with "rbd flatten", which copies the data of the parent into it and needs that much space. The replication then goes on by itself.'
-  run: ['# if the pool has room for the data of the parent: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {image}']
+  run:
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {image}', if: 'if the pool has room for the data of the parent'}
   seen: 'system is not in a state required for the operation''s execution: failed to enable mirroring on image "replicapool/csi-vol-2": parent is in trash'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/mirror.go
 - says: '{option} option mismatch with backing snapshot: got {got}, expected {wanted}'
@@ -3946,15 +4088,16 @@ messages:
 - says: 'rejected: ClientProfile ''{profile}'' not found'
   means: 'the ClientProfileReplication names the ClientProfile {profile}, which does not exist in its namespace'
   cure: 'Create the ClientProfile, or correct spec.localClientProfile. Rook makes one for each CephCluster, CephBlockPoolRadosNamespace and CephFilesystemSubVolumeGroup.'
-  run: ['# if the name is wrong: kubectl -n {operator_ns} patch clientprofilereplications.csi.ceph.io <name> --type merge -p ''{"spec":{"localClientProfile":"<profile>"}}''']
+  run:
+  - {changes: 'kubectl -n {operator_ns} patch clientprofilereplications.csi.ceph.io <name> --type merge -p ''{"spec":{"localClientProfile":"<profile>"}}''', if: 'if the name is wrong'}
   seen: 'rejected: ClientProfile ''storage-a'' not found'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofilereplication_controller.go
 - says: 'rejected: another ClientProfileReplication ''{other}'' is already active for localClientProfile ''{profile}'''
   means: 'ClientProfile {profile} has its partner at the other site by {other} already, and one profile can have only one'
   cure: 'Delete the rejected ClientProfileReplication; or delete {other} first if the new one shall count.'
   run:
-  - '# for the rejected one: kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io <name>'
-  - '# instead, if the new one shall count: kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io {other}'
+  - {changes: 'kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io <name>', if: 'for the rejected one'}
+  - {changes: 'kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io {other}', if: 'instead, if the new one shall count'}
   seen: 'rejected: another ClientProfileReplication ''to-east'' is already active for localClientProfile ''storage-a'''
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofilereplication_controller.go
 - says: 'mount.nfs: Connection timed out'
@@ -3963,9 +4106,9 @@ messages:
   cure: 'See whether the NFS pods run and whether the node reaches port 2049 of their service. Set mountOptions: [nfsvers=4.1] in the StorageClass or volume, as CephNFS speaks only version 4.'
   look: ['Pods {ns} app=rook-ceph-nfs', 'PersistentVolume/{pv} spec.mountOptions']
   run:
-  - '# if nfsvers=4.1 is not set, for this volume: kubectl edit pv {pv}'
-  - '# and for new volumes: kubectl edit storageclass {storageclass}'
-  - '# to see whether the node reaches the server: nc -zv -w 5 <server> 2049  # on {node}'
+  - {changes: 'kubectl edit pv {pv}', if: 'if nfsvers=4.1 is not set, for this volume'}
+  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for new volumes'}
+  - {reads: 'nc -zv -w 5 <server> 2049', on: '{node}', if: 'to see whether the node reaches the server'}
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : mount failed: exit status 32 Output: mount.nfs: Connection timed out'
   source: https://github.com/kubernetes-sigs/nfs-subdir-external-provisioner/issues/142
 - says: 'mount.nfs: Connection refused'
@@ -3980,8 +4123,8 @@ messages:
   cure: 'List the exports and write the pseudo path into share of the volume. If the export was deleted, create it again with the same path in CephFS; the files are still there.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.share']
   run:
-  - '# with the name of the CephNFS: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export ls <cephnfs> --detailed'
-  - '# if the export was deleted: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export create cephfs --cluster-id <cephnfs> --pseudo-path <pseudo path> --fsname <filesystem> --path <path>'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export ls <cephnfs> --detailed', if: 'with the name of the CephNFS'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export create cephfs --cluster-id <cephnfs> --pseudo-path <pseudo path> --fsname <filesystem> --path <path>', if: 'if the export was deleted'}
   seen: 'mount.nfs: mounting rook-ceph-nfs-my-nfs-a:/data failed, reason given by server: No such file or directory'
   source: https://github.com/nfs-ganesha/nfs-ganesha/issues/811
 - says: 'failed to find the secret {secret} in the namespace {where} with error: secrets'
@@ -3989,8 +4132,8 @@ messages:
   means: 'the volume wants the login for Ceph from secret {secret} in namespace {where}, and it is not there'
   cure: 'If {where} is the namespace of the CephCluster, restart rook-ceph-operator, which writes the secrets rook-csi-* again. If the cluster has moved to another namespace, copy the secret from there into {where}, since a volume keeps the names with which it was made. Correct the StorageClass for new volumes.'
   run:
-  - '# if {where} is the namespace of the CephCluster: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# if the cluster has moved, with the values of the secret in {ns}: kubectl -n {where} create secret generic {secret} --from-literal=userID=<user> --from-literal=userKey=<key>'
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if {where} is the namespace of the CephCluster'}
+  - {changes: 'kubectl -n {where} create secret generic {secret} --from-literal=userID=<user> --from-literal=userKey=<key>', if: 'if the cluster has moved, with the values of the secret in {ns}'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : fetching NodeStageSecretRef rook-ceph/rook-csi-rbd-node failed: kubernetes.io/csi: failed to find the secret rook-csi-rbd-node in the namespace rook-ceph with error: secrets "rook-csi-rbd-node" not found'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/csi_util.go
 - says: 'failed to check for STAGE_UNSTAGE_VOLUME capability'
@@ -4000,7 +4143,8 @@ messages:
   look:
   - 'Pods {operator_ns} app={operator_ns}.rbd.csi.ceph.com-nodeplugin'
   - 'Pods {operator_ns} app={operator_ns}.cephfs.csi.ceph.com-nodeplugin'
-  run: ['# if the node plugin on {node} hangs: kubectl -n {operator_ns} delete pod <node plugin pod>']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if the node plugin on {node} hangs'}
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : kubernetes.io/csi: mounter.SetUpAt failed to check for STAGE_UNSTAGE_VOLUME capability: rpc error: code = Unavailable desc = connection closed'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/csi_mounter.go
 - says: 'on devicePath /dev/mapper/{...}Could not parse fs info on given filesystem format'
@@ -4015,7 +4159,9 @@ messages:
   means: 'the volume is encrypted, and the kernel of this node was built without dm-crypt or without its cipher'
   cure: 'Load the module dm_crypt on the node. If the kernel does not have it (CONFIG_DM_CRYPT, CONFIG_CRYPTO_XTS), install one that does, or use nodes of another kind for encrypted volumes.'
   look: ['Node status.nodeInfo.kernelVersion']
-  run: ['modprobe dm_crypt  # on {node}', 'grep -E "DM_CRYPT|CRYPTO_XTS" /boot/config-$(uname -r)  # on {node}']
+  run:
+  - {changes: 'modprobe dm_crypt', on: '{node}'}
+  - {reads: 'grep -E "DM_CRYPT|CRYPTO_XTS" /boot/config-$(uname -r)', on: '{node}'}
   seen: 'device-mapper: reload ioctl on luks-rbd-0001 (253:0) failed: Invalid argument'
   source: https://github.com/starfive-tech/Debian/issues/13
 - says: 'fuse: device not found, try ''modprobe fuse'' first'
@@ -4024,9 +4170,9 @@ messages:
   cure: 'Load the kernel module fuse on the node, and keep the CSI node plugin privileged. Better mount with the kernel: leave out mounter: fuse in the StorageClass and load the module ceph.'
   look: ['StorageClass/{storageclass} parameters.mounter']
   run:
-  - 'modprobe fuse  # on {node}'
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# to mount new volumes with the kernel, without mounter in the file: kubectl replace --force -f {storageclass}.yaml'
+  - {changes: 'modprobe fuse', on: '{node}'}
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'to mount new volumes with the kernel, without mounter in the file'}
   seen: 'fuse: device not found, try ''modprobe fuse'' first'
   source: https://github.com/s3fs-fuse/s3fs-fuse/issues/1314
 - says: 'unmarshal failed ({...}), raw buffer response'
@@ -4034,8 +4180,8 @@ messages:
   means: 'config.json, the list of Ceph clusters of the CSI driver, is no valid JSON or has another form than the driver expects'
   cure: 'If Rook manages the driver, restart rook-ceph-operator, which writes the list again. If you wrote the ConfigMap yourself, make it a list of objects with clusterID and monitors, and check it with jq; a comma too many is enough.'
   run:
-  - '# if Rook manages the driver: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# if you wrote the ConfigMap yourself: kubectl -n {operator_ns} edit configmap ceph-csi-config'
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook manages the driver'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config', if: 'if you wrote the ConfigMap yourself'}
   seen: 'unmarshal failed (invalid character ''}'' looking for beginning of object key string), raw buffer response: [{"clusterID": "a", }]'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/csiconfig.go
 - says: '"Error connecting to CSI driver" err="context deadline exceeded"'
@@ -4064,13 +4210,15 @@ messages:
 - says: 'unsupported option for KMS provider "{kind}": {key}'
   means: 'the secret with the login for the key store {kind} has a key {key} that ceph-csi does not know, and it takes no other keys there'
   cure: 'Remove {key} from the secret, or correct its name after the example of ceph-csi for this key store. Waiting volumes are tried again.'
-  run: ['# for the secret of the key store: kubectl -n <namespace> patch secret <name> --type merge -p ''{"data":{"{key}":null}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"data":{"{key}":null}}''', if: 'for the secret of the key store'}
   seen: 'failed to get secrets: unsupported option for KMS provider "azure-kv": PASSWORD'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/kms/azure_vault.go
 - says: '"POD_NAMESPACE" is not set in the environment'
   means: 'encrypted volumes look for their keys in the namespace of the CSI driver, and the driver container does not know it'
   cure: 'Add the environment variable POD_NAMESPACE from metadata.namespace to the containers of the driver, as the manifests of ceph-csi and Rook have it.'
-  run: ['# for manifests of your own: kubectl -n {object_ns} edit {workload}']
+  run:
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for manifests of your own'}
   seen: 'failed to get KMS configuration: "POD_NAMESPACE" is not set in the environment'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/kms/kms.go
 - says: 'lock is already held by another client and cookie pair for {volume} volume'
@@ -4082,16 +4230,16 @@ messages:
   means: 'the VolumeReplicationClass has {first} without {second}, to which it belongs'
   cure: 'Make the VolumeReplicationClass again with {second}, for example 5m, or without {first}.'
   run:
-  - '# for the class of the VolumeReplication: kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml'
-  - '# with {second} or without {first} in the file: kubectl replace --force -f replicationclass.yaml'
+  - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
+  - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'with {second} or without {first} in the file'}
   seen: '"schedulingStartTime" parameter is supported only with "schedulingInterval"'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/replication.go
 - says: '"{template}" resolved to "{namespace}" which is not a valid namespace name'
   means: 'a class takes the namespace of its secret from the placeholder {template}, and that gives "{namespace}" here, which is no possible name'
   cure: 'Make the class again with a fixed namespace, which for Rook is that of the CephCluster. Existing volumes are not touched.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if it is the StorageClass, with {ns} in place of the placeholder: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with {ns} in place of the placeholder'}
   seen: '"${pvc.namespace}_csi" resolved to "shop_csi" which is not a valid namespace name'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
 - says: 'blkid: error: /dev/{device}: Operation not permitted'
@@ -4100,8 +4248,8 @@ messages:
   cure: 'Upgrade crun on all nodes to 1.19.1 or later; the CRI-O packages bring their own copy in /usr/libexec/crio. Until then restart the node plugin on this node. The volume is whole; do not format it.'
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   run:
-  - '# until crun is upgraded, unless rbd-nbd is in use: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)'''
-  - '/usr/libexec/crio/crun --version  # on {node}'
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'until crun is upgraded, unless rbd-nbd is in use'}
+  - {reads: '/usr/libexec/crio/crun --version', on: '{node}'}
   seen: 'mount_linux.go:580] Output: "blkid: error: /dev/rbd0: Operation not permitted\n"'
   source: https://github.com/ceph/ceph-csi/issues/5066
 - says: 'resources.{container}: Invalid value: "null"'
@@ -4116,8 +4264,8 @@ messages:
   means: 'the VolumeGroupSnapshotClass names no secret for group snapshots, which have parameters of their own'
   cure: 'Make the VolumeGroupSnapshotClass again with csi.storage.k8s.io/group-snapshotter-secret-name and -namespace in place of snapshotter-secret-name (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner in the namespace of the CephCluster). Then take the group snapshot again.'
   run:
-  - '# for the class of the group snapshot: kubectl get volumegroupsnapshotclass <class> -o yaml > groupsnapshotclass.yaml'
-  - '# with group-snapshotter-secret-name and -namespace in the file: kubectl replace --force -f groupsnapshotclass.yaml'
+  - {reads: 'kubectl get volumegroupsnapshotclass <class> -o yaml > groupsnapshotclass.yaml', if: 'for the class of the group snapshot'}
+  - {changes: 'kubectl replace --force -f groupsnapshotclass.yaml', if: 'with group-snapshotter-secret-name and -namespace in the file'}
   seen: 'Failed to check and update group snapshot content: failed to take group snapshot of the volumes [0001-0009-rook-ceph-1]: "rpc error: code = InvalidArgument desc = failed to find required volume "0001-0009-rook-ceph-1" for volume group snapshot "groupsnapshot-1": failed to get credentials: provided secret is empty"'
   source: https://github.com/rook/rook/issues/16225
 - says: 'failed to get namespace device: {...}device path with uuid: {uuid} not found'
@@ -4125,8 +4273,8 @@ messages:
   cure: 'Look whether the pods of the gateway run and whether the node reaches all of their listeners on port 4420, then delete the pod so that the volume is connected anew. The image in Ceph is whole; do not format anything.'
   look: ['Pods {ns} app=rook-ceph-nvmeof']
   run:
-  - '# when the node reaches all listeners: kubectl -n {claim_ns} delete pod <pod>'
-  - 'nvme list-subsys  # on {node}'
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'when the node reaches all listeners'}
+  - {reads: 'nvme list-subsys', on: '{node}'}
   seen: 'rpc error: code = Internal desc = failed to get namespace device: All attempts fail: #1: device path with uuid: 76a88538-cea9-4d41-8748-9f1ffb17f150 not found'
   source: https://github.com/ceph/ceph-csi/pull/6505
 - says: 'validation-webhook.snapshot.storage.k8s.io" denied the request: expect resource to be'
@@ -4134,23 +4282,25 @@ messages:
   means: 'the validation webhook for snapshots is of release 8, which checks only classes, while its configuration of an older release still sends it the snapshots themselves'
   cure: 'Delete the ValidatingWebhookConfiguration and the Deployment of the snapshot validation webhook: since release 8 of external-snapshotter the definitions (CRDs) check snapshots, and release 8.2 has no such webhook any more. Apply the CRDs of the same release.'
   run:
-  - '# for the validation webhook of snapshots: kubectl delete validatingwebhookconfiguration <name>'
-  - '# and for its Deployment: kubectl -n <namespace> delete deployment <name>'
-  - '# in the release of the snapshot-controller: kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>'''
+  - {changes: 'kubectl delete validatingwebhookconfiguration <name>', if: 'for the validation webhook of snapshots'}
+  - {disrupts: 'kubectl -n <namespace> delete deployment <name>', if: 'and for its Deployment'}
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the release of the snapshot-controller'}
   seen: 'admission webhook "validation-webhook.snapshot.storage.k8s.io" denied the request: expect resource to be {snapshot.storage.k8s.io v1 volumesnapshotclasses}, but found {snapshot.storage.k8s.io v1 volumesnapshots}'
   source: https://github.com/kubernetes-csi/external-snapshotter/issues/1136
 - says: 'unexpected conversion version from "groupsnapshot.storage.k8s.io/'
   lasts: true
   means: 'snapshot-controller 8.6 writes group snapshots in version v1, which the conversion webhook beside it cannot convert'
   cure: 'Switch the conversion off: webhook.enabled: false in a recent chart snapshot-controller, or spec.conversion.strategy: None in the CRD volumegroupsnapshotcontents. Do so only if no object is stored as v1beta1, whose fields differ. Normal snapshots are not affected.'
-  run: ['# only if status.storedVersions of this CRD does not list v1beta1: kubectl patch crd volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io --type merge -p ''{"spec":{"conversion":{"strategy":"None","webhook":null}}}''']
+  run:
+  - {changes: 'kubectl patch crd volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io --type merge -p ''{"spec":{"conversion":{"strategy":"None","webhook":null}}}''', if: 'only if status.storedVersions of this CRD does not list v1beta1'}
   seen: 'Status:Failure, Message: unexpected conversion version from "groupsnapshot.storage.k8s.io/v1" to "groupsnapshot.storage.k8s.io/v1beta2"'
   source: https://github.com/piraeusdatastore/helm-charts/issues/98
 - says: 'conversion webhook for groupsnapshot.storage.k8s.io/{version}, Kind={kind} failed'
   lasts: true
   means: 'the CRD of group snapshots names a webhook that converts between versions, and since external-snapshotter 8.6 there is none and none is needed'
   cure: 'First check that no object is stored as v1beta1, whose fields differ. Set spec.conversion.strategy: None in the CRD volumegroupsnapshotcontents and remove spec.conversion.webhook, or apply the CRDs of external-snapshotter 8.6 as they are. Normal snapshots are not touched by this.'
-  run: ['# only if status.storedVersions of this CRD does not list v1beta1: kubectl patch crd volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io --type merge -p ''{"spec":{"conversion":{"strategy":"None","webhook":null}}}''']
+  run:
+  - {changes: 'kubectl patch crd volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io --type merge -p ''{"spec":{"conversion":{"strategy":"None","webhook":null}}}''', if: 'only if status.storedVersions of this CRD does not list v1beta1'}
   seen: 'conversion webhook for groupsnapshot.storage.k8s.io/v1, Kind=VolumeGroupSnapshotContent failed: Post "https://snapshot-controller-conversion-webhook.kube-system.svc:443/convert?timeout=30s": service "snapshot-controller-conversion-webhook" not found'
   source: https://github.com/home-operations/miroir/pull/287
 - says: '"volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io" is invalid: {...}spec.conversion.strategy: Required value'
@@ -4165,7 +4315,8 @@ messages:
   means: 'VolSync waits for a snapshot of the volume that nobody takes: since Rook 1.20 the chart ceph-csi-drivers starts the RBD driver without its snapshot sidecar'
   cure: 'Set drivers.rbd.snapshotPolicy: volumeSnapshot in the values of the chart ceph-csi-drivers and upgrade it. Delete snapshots volsync-*-src that stay without status; VolSync takes new ones. If the policy is set, look at the events of that VolumeSnapshot.'
   look: ['Driver/{operator_ns}.rbd.csi.ceph.com spec.snapshotPolicy']
-  run: ['# if the policy is not set, with the version of the chart that is installed: helm -n {operator_ns} upgrade ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator --version <version> --reuse-values --set drivers.rbd.snapshotPolicy=volumeSnapshot']
+  run:
+  - {disrupts: 'helm -n {operator_ns} upgrade ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator --version <version> --reuse-values --set drivers.rbd.snapshotPolicy=volumeSnapshot', if: 'if the policy is not set, with the version of the chart that is installed'}
   seen: 'INFO controllers.ReplicationSource data PVC not available (possibly waiting for copy trigger)'
   source: https://github.com/bo0tzz/clusterfuck/pull/409
 - says: 'Failed to run kopia backup: Failed to upload the kopia snapshot for si {...}permission denied'
@@ -4185,29 +4336,32 @@ messages:
   means: 'Velero shall snapshot several volumes together and finds no VolumeGroupSnapshotClass for {driver} with its label'
   cure: 'Label the class velero.io/csi-volumegroupsnapshot-class=true. Without such a class, take the label velero.io/volume-group off the claims, and Velero snapshots them one by one.'
   run:
-  - '# for the class of {driver}: kubectl label volumegroupsnapshotclass <class> --overwrite velero.io/csi-volumegroupsnapshot-class=true'
-  - '# without such a class, for each claim: kubectl -n <namespace> label pvc <claim> velero.io/volume-group-'
+  - {changes: 'kubectl label volumegroupsnapshotclass <class> --overwrite velero.io/csi-volumegroupsnapshot-class=true', if: 'for the class of {driver}'}
+  - {changes: 'kubectl -n <namespace> label pvc <claim> velero.io/volume-group-', if: 'without such a class, for each claim'}
   seen: 'failed to determine VolumeGroupSnapshotClass for CSI driver "rook-ceph.rbd.csi.ceph.com": no VolumeGroupSnapshotClass found for driver "rook-ceph.rbd.csi.ceph.com" for PVC data'
   source: https://github.com/velero-io/velero/blob/main/site/content/docs/main/volume-group-snapshots.md
 - says: '(kind={kind}, name=velero.io/csi-{plugin}, command={command}) because another plugin is already registered'
   lasts: true
   means: 'Velero 1.14 and later has the CSI plugin inside, and the old one is installed beside it'
   cure: 'Remove the old plugin: "velero plugin remove velero-velero-plugin-for-csi", or take the initContainer velero-plugin-for-csi out of the values of the chart. Backups are not touched.'
-  run: ['# without Helm: velero -n {object_ns} plugin remove velero-velero-plugin-for-csi']
+  run:
+  - {changes: 'velero -n {object_ns} plugin remove velero-velero-plugin-for-csi', if: 'without Helm'}
   seen: 'An error occurred: unable to register plugin (kind=BackupItemActionV2, name=velero.io/csi-pvc-backupper, command=/plugins/velero-plugin-for-csi) because another plugin is already registered for this kind and name (command=/velero)'
   source: https://github.com/velero-io/velero/blob/main/site/content/docs/v1.14/upgrade-to-1.14.md
 - says: 'unknown flag: --keep-latest-maintenance-jobs'
   lasts: true
   means: 'Velero 1.17 no longer takes the settings of its maintenance jobs as flags, and the chart or manifest is older'
   cure: 'Upgrade the chart velero together with the image. With an own manifest remove --keep-latest-maintenance-jobs and all --maintenance-job-* flags, and write these settings into the ConfigMap that --repo-maintenance-job-configmap names.'
-  run: ['# with a manifest of your own, to take the flags out: kubectl -n {object_ns} edit deployment velero']
+  run:
+  - {disrupts: 'kubectl -n {object_ns} edit deployment velero', if: 'with a manifest of your own, to take the flags out'}
   seen: 'An error occurred: unknown flag: --keep-latest-maintenance-jobs'
   source: https://github.com/velero-io/velero/blob/main/changelogs/CHANGELOG-1.17.md
 - says: 'unknown flag: --maintenance-job-{setting}'
   lasts: true
   means: 'Velero 1.17 no longer takes the settings of its maintenance jobs as flags, and the chart or manifest is older'
   cure: 'Upgrade the chart velero together with the image. With an own manifest remove --keep-latest-maintenance-jobs and all --maintenance-job-* flags, and write these settings into the ConfigMap that --repo-maintenance-job-configmap names.'
-  run: ['# with a manifest of your own, to take the flags out: kubectl -n {object_ns} edit deployment velero']
+  run:
+  - {disrupts: 'kubectl -n {object_ns} edit deployment velero', if: 'with a manifest of your own, to take the flags out'}
   seen: 'An error occurred: unknown flag: --maintenance-job-cpu-request'
   source: https://github.com/velero-io/velero/blob/main/changelogs/CHANGELOG-1.17.md
 - says: 'error to delete volume snapshot content: {...}volumesnapshotcontents.snapshot.storage.k8s.io "{content}" not found'
@@ -4219,7 +4373,8 @@ messages:
   lasts: true
   means: 'the definitions (CRDs) of Velero are older than its server and do not know {kind}'
   cure: 'Apply the CRDs of the release that runs: "velero install --crds-only --dry-run -o yaml | kubectl apply -f -" with the client of that release. Then look at the backup again; it is not touched.'
-  run: ['# with the client of the release that runs: velero install --crds-only --dry-run -o yaml | kubectl apply -f -']
+  run:
+  - {changes: 'velero install --crds-only --dry-run -o yaml | kubectl apply -f -', if: 'with the client of the release that runs'}
   seen: 'error getting errors: DownloadRequest.velero.io "daily-1" is invalid: spec.target.kind: Unsupported value: "BackupResults": supported values: "BackupLog", "BackupContents"'
   source: https://github.com/velero-io/velero/issues/6624
 - says: 'ERROR: failure checking existence of repository'
@@ -4236,8 +4391,8 @@ messages:
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSIADDONS_IMAGE'
   - 'ConfigMap/rook-csi-operator-image-set-configmap data.addons'
   run:
-  - '# up to Rook 1.19, with the release of the controller: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSIADDONS_IMAGE":"quay.io/csiaddons/k8s-sidecar:<release>"}}'''
-  - '# from Rook 1.20: kubectl -n {operator_ns} patch configmap rook-csi-operator-image-set-configmap --type merge -p ''{"data":{"addons":"quay.io/csiaddons/k8s-sidecar:<release>"}}'''
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSIADDONS_IMAGE":"quay.io/csiaddons/k8s-sidecar:<release>"}}''', if: 'up to Rook 1.19, with the release of the controller'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-csi-operator-image-set-configmap --type merge -p ''{"data":{"addons":"quay.io/csiaddons/k8s-sidecar:<release>"}}''', if: 'from Rook 1.20'}
   seen: 'ERROR Failed to establish connection with sidecar {"error": "rpc error: code = Unavailable desc = connection error: desc = transport: authentication handshake failed: tls: first record does not look like a TLS handshake"}'
   source: https://github.com/csi-addons/kubernetes-csi-addons/issues/750
 - says: 'can''t be owned by both VolumeReplication and VolumeGroupReplication'
@@ -4253,8 +4408,8 @@ messages:
   means: 'Rook 1.16.0 gives csi-snapshotter a flag with a slip of the pen, so the CSI controller pods do not start'
   cure: 'Upgrade Rook to 1.16.1 or later. Until then set CSI_ENABLE_VOLUME_GROUP_SNAPSHOT: "false" in the ConfigMap rook-ceph-operator-config.'
   run:
-  - 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_VOLUME_GROUP_SNAPSHOT":"false"}}'''
-  - '# on Rook 1.16, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.9'
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_VOLUME_GROUP_SNAPSHOT":"false"}}'''}
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.9', if: 'on Rook 1.16, without Helm'}
   seen: 'flag provided but not defined: -feature-gate'
   source: https://github.com/rook/rook/issues/15221
 - says: 'flag provided but not defined: -enable-volume-group-snapshots'
@@ -4262,7 +4417,8 @@ messages:
   lasts: true
   means: 'snapshot-controller 8.2 and later no longer knows this flag'
   cure: 'Write --feature-gates=CSIVolumeGroupSnapshot=true in place of --enable-volume-group-snapshots in its Deployment or in the values of its chart, or leave it out.'
-  run: ['# without Helm: kubectl -n {object_ns} edit {workload}']
+  run:
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'without Helm'}
   seen: 'flag provided but not defined: -enable-volume-group-snapshots'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/CHANGELOG/CHANGELOG-8.2.md
 - says: 'failed to get stat for {path}.net.ns'
@@ -4270,9 +4426,9 @@ messages:
   means: 'the configuration of the CSI driver still sends it into the network of a holder pod, which Rook no longer starts'
   cure: 'Restart rook-ceph-operator, which writes the configuration anew. If netNamespaceFilePath is still in it, take it out of the ConfigMap by hand. Without holder pods the nodes themselves must reach the Ceph daemons, so with Multus give each node a way into the public network.'
   run:
-  - 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# if netNamespaceFilePath stays in it: kubectl -n {operator_ns} edit configmap rook-ceph-csi-config'
-  - '# the same with the CSI operator: kubectl -n {operator_ns} edit configmap ceph-csi-config'
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-config', if: 'if netNamespaceFilePath stays in it'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config', if: 'the same with the CSI operator'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = rbd: map failed with error failed to get stat for /var/lib/kubelet/plugins/rook-ceph.rbd.csi.ceph.com/rook-ceph.net.ns stat /var/lib/kubelet/plugins/rook-ceph.rbd.csi.ceph.com/rook-ceph.net.ns: no such file or directory'
   source: https://github.com/ceph/ceph-csi/issues/3113
 - says: 'YAML parse error on ceph-csi-drivers/templates/'
@@ -4290,9 +4446,9 @@ messages:
   means: 'Rook 1.18.0 ignores the mount options {value} in CSI_CEPHFS_KERNEL_MOUNT_OPTIONS, without which the kernel does not speak the protocol of the monitors'
   cure: 'Upgrade Rook to 1.18.1 or later. Until then write the options into spec.csi.cephfs.kernelMountOptions of the CephCluster or into mountOptions of the StorageClass.'
   run:
-  - '# on Rook 1.18, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11'
-  - '# until then, if no other options are set there: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"{value}"}}}}'''
-  - '# or in mountOptions, for new volumes: kubectl edit storageclass {storageclass}'
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"{value}"}}}}''', if: 'until then, if no other options are set there'}
+  - {changes: 'kubectl edit storageclass {storageclass}', if: 'or in mountOptions, for new volumes'}
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.0.10:3300:/volumes/csi/csi-vol-1/1 /var/lib/kubelet/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-1,mds_namespace=myfs,_netdev] stderr: mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/issues/16369
 - says: 'mount args: [-t ceph'
@@ -4303,9 +4459,9 @@ messages:
   means: 'Rook 1.18.0 writes the ClientProfile of the CSI driver once and never changes it, so later mount options ({value}) do not reach the nodes'
   cure: 'Upgrade Rook to 1.18.1 or later. Until then write the options into mountOptions of the StorageClass, or into the ClientProfile by hand.'
   run:
-  - '# on Rook 1.18, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11'
-  - '# until then, for spec.cephFs.kernelMountOptions: kubectl -n {operator_ns} edit clientprofiles.csi.ceph.io <name>'
-  - '# or in mountOptions, for new volumes: kubectl edit storageclass {storageclass}'
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
+  - {changes: 'kubectl -n {operator_ns} edit clientprofiles.csi.ceph.io <name>', if: 'until then, for spec.cephFs.kernelMountOptions'}
+  - {changes: 'kubectl edit storageclass {storageclass}', if: 'or in mountOptions, for new volumes'}
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.0.10:3300:/volumes/csi/csi-vol-1/1 /var/lib/kubelet/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-1,mds_namespace=myfs,_netdev] stderr: mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/pull/16399
 - says: 'mount error 22'
@@ -4315,9 +4471,9 @@ messages:
   means: 'Rook before 1.18.9 takes several mount options ({value}) for one and cuts off the last letter, so the kernel refuses them'
   cure: 'Upgrade Rook to 1.18.9 or later. Until then leave a single option in spec.csi.cephfs.kernelMountOptions of the CephCluster and write the others into mountOptions of the StorageClass.'
   run:
-  - '# on Rook 1.18, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11'
-  - '# until then, with ms_mode if it is among them: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"<option>"}}}}'''
-  - '# and for the others, in mountOptions: kubectl edit storageclass {storageclass}'
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"<option>"}}}}''', if: 'until then, with ms_mode if it is among them'}
+  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for the others, in mountOptions'}
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.0.10:3300:/volumes/csi/csi-vol-1/1 /globalmount -o name=csi-cephfs-node,ms_mode=prefer-crc,recover_sessio,_netdev] stderr: mount error 22 = Invalid argument'
   source: https://github.com/rook/rook/commit/0901eeb65
 - says: 'failed to provision volume{...}connecting failed: rados: ret=-110'
@@ -4327,8 +4483,8 @@ messages:
   means: 'Rook 1.18.0 and 1.18.1 start the CSI controller pods without the Multus network in which the monitors are'
   cure: 'Upgrade Rook to 1.18.2 or later. Until then set ROOK_USE_CSI_OPERATOR: "false" in the ConfigMap rook-ceph-operator-config, which brings back the older CSI pods. Waiting claims go on by themselves.'
   run:
-  - '# on Rook 1.18, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11'
-  - '# or until the upgrade (all CSI pods are replaced): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}'''
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade (all CSI pods are replaced)'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/rook/rook/issues/16427
 - says: 'failed to provision volume{...}connecting failed: rados: ret=-110'
@@ -4338,8 +4494,8 @@ messages:
   means: 'Rook before 1.19.1 puts only the CSI node plugins on the host network, and the controller pods stay in the pod network, from which the monitors are out of reach'
   cure: 'Upgrade Rook to 1.19.1 or later. With 1.18.2 or later ROOK_ENFORCE_HOST_NETWORK: "true" in the ConfigMap rook-ceph-operator-config helps too. Waiting claims go on by themselves.'
   run:
-  - '# on Rook 1.19, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.10'
-  - '# from Rook 1.18.2, if all pods of Rook may run on the host network: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"true"}}'''
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.10', if: 'on Rook 1.19, without Helm'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"true"}}''', if: 'from Rook 1.18.2, if all pods of Rook may run on the host network'}
   seen: 'failed to provision volume with StorageClass "ceph-rbd": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/rook/rook/issues/16960
 - says: 'failed to provision volume{...}connecting failed: rados: ret=-110'
@@ -4348,7 +4504,8 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.2'
   means: 'Rook 1.18.0 and 1.18.1 do not put the CSI controller pods on the host network, though ROOK_ENFORCE_HOST_NETWORK asks for it'
   cure: 'Upgrade Rook to 1.18.2 or later. Waiting claims go on by themselves.'
-  run: ['# on Rook 1.18, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/rook/rook/commit/8a8e1edde
 - says: 'Module rbd not found in directory'
@@ -4358,8 +4515,8 @@ messages:
   means: 'Rook 1.18.0 to 1.18.2 ignores CSI_RBD_PLUGIN_VOLUME, by which the plugin finds the kernel modules of NixOS'
   cure: 'Upgrade Rook to 1.18.3 or later. Until then set ROOK_USE_CSI_OPERATOR: "false" in the ConfigMap rook-ceph-operator-config.'
   run:
-  - '# on Rook 1.18, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11'
-  - '# or until the upgrade (all CSI pods are replaced): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}'''
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade (all CSI pods are replaced)'}
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/6.12.40'
   source: https://github.com/rook/rook/issues/16370
 - says: 'Module ceph not found in directory'
@@ -4369,8 +4526,8 @@ messages:
   means: 'Rook 1.18.0 to 1.18.2 ignores CSI_CEPHFS_PLUGIN_VOLUME, by which the plugin finds the kernel modules of NixOS'
   cure: 'Upgrade Rook to 1.18.3 or later. Until then set ROOK_USE_CSI_OPERATOR: "false" in the ConfigMap rook-ceph-operator-config.'
   run:
-  - '# on Rook 1.18, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11'
-  - '# or until the upgrade (all CSI pods are replaced): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}'''
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade (all CSI pods are replaced)'}
   seen: 'modprobe: FATAL: Module ceph not found in directory /lib/modules/6.12.40'
   source: https://github.com/rook/rook/issues/16370
 - says: 'OOMKilled'
@@ -4381,8 +4538,8 @@ messages:
   means: 'Rook before 1.18.8 gives the CSI controller pods the limits that were meant for the node plugins, and the other way round'
   cure: 'Upgrade Rook to 1.18.8 or later. Until then raise the memory limits in both CSI_*_PLUGIN_RESOURCE and CSI_*_PROVISIONER_RESOURCE of the ConfigMap rook-ceph-operator-config. Mounted volumes stay mounted.'
   run:
-  - '# on Rook 1.18, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11'
-  - '# until then, for the keys that end in _RESOURCE: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'until then, for the keys that end in _RESOURCE'}
   seen: 'OOMKilled'
   source: https://github.com/rook/rook/commit/23840defd
 - says: ':9070: bind: address already in use'
@@ -4392,9 +4549,9 @@ messages:
   means: 'the controller pods of the RBD and the CephFS driver are on the host network, and both want port 9070 for CSI-Addons'
   cure: 'Switch CSI-Addons off if nothing needs it (CSI_ENABLE_CSIADDONS: "false"), or keep the two pods on different nodes. Rook 1.16.5 and later can give them different ports: CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT.'
   run:
-  - '# if nothing needs CSI-Addons: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}'''
-  - '# on Rook 1.16, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.9'
-  - '# from Rook 1.16.5: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSIADDONS_RBD_PROVISIONER_PORT":"9071","CSIADDONS_CEPHFS_PROVISIONER_PORT":"9072"}}'''
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'if nothing needs CSI-Addons'}
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.9', if: 'on Rook 1.16, without Helm'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSIADDONS_RBD_PROVISIONER_PORT":"9071","CSIADDONS_CEPHFS_PROVISIONER_PORT":"9072"}}''', if: 'from Rook 1.16.5'}
   seen: 'failed to listen on 0.0.0.0:9070: listen tcp 0.0.0.0:9070: bind: address already in use'
   source: https://github.com/rook/rook/commit/f9e6b1d76
 - says: 'not found in the list of registered CSI drivers'
@@ -4404,7 +4561,8 @@ messages:
   means: 'with ROOK_USE_CSI_OPERATOR Rook 1.16.0 and 1.16.1 name the drivers after another namespace than the volumes do, if operator and cluster have namespaces of their own'
   cure: 'Upgrade Rook to 1.16.2 or later, which names them after the namespace of the operator again. Do not rename the driver in volumes that exist.'
   look: ['PersistentVolume/{pv} spec.csi.driver']
-  run: ['# on Rook 1.16, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.9']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.9', if: 'on Rook 1.16, without Helm'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/commit/6c1bb750e
 - says: 'fatal error: concurrent map writes'
@@ -4417,7 +4575,8 @@ messages:
   lasts: true
   means: 'the claim was to get its volume for node {node_name}, which has been deleted since, and csi-provisioner before 6.1 tries that for ever'
   cure: 'Take the annotation volume.kubernetes.io/selected-node off the claim; the scheduler then chooses another node. Rook 1.20 brings a csi-provisioner that does so by itself.'
-  run: ['kubectl -n {claim_ns} annotate pvc {claim} volume.kubernetes.io/selected-node-']
+  run:
+  - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} volume.kubernetes.io/selected-node-'}
   seen: 'error syncing claim "2d1dae67": failed to get target node: nodes "node-c" not found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/CHANGELOG/CHANGELOG-6.1.md
 - says: 'found unknown parameter key "{key}" with reserved prefix'
@@ -4430,21 +4589,24 @@ messages:
   lasts: true
   means: 'two ClientProfileReplications apply to the same ClientProfile, and the operator cannot tell which remote cluster is meant'
   cure: 'Delete the one that names the wrong remote ClientProfile. Mirrored images and volumes are not touched.'
-  run: ['# for the one that names the wrong remote ClientProfile: kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io <name>']
+  run:
+  - {changes: 'kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io <name>', if: 'for the one that names the wrong remote ClientProfile'}
   seen: 'ERROR invalid state: multiple Ready ClientProfileReplication CRs {"error": "multiple Ready ClientProfileReplication CRs found: [a b]"}'
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
 - says: 'found multiple CSI drivers: {first} and {second}'
   lasts: true
   means: 'Velero shall snapshot volumes of {first} and {second} together, and a group can hold only volumes of one driver'
   cure: 'Give the claims of each driver another value of the label velero.io/volume-group, or take the label off.'
-  run: ['# for each claim of one of the two drivers: kubectl -n <namespace> label pvc <claim> --overwrite velero.io/volume-group=<other group>']
+  run:
+  - {changes: 'kubectl -n <namespace> label pvc <claim> --overwrite velero.io/volume-group=<other group>', if: 'for each claim of one of the two drivers'}
   seen: 'failed to determine CSI driver for PVCs in VolumeGroupSnapshot group "app": found multiple CSI drivers: rook-ceph.rbd.csi.ceph.com and rook-ceph.cephfs.csi.ceph.com'
   source: https://github.com/velero-io/velero/blob/main/pkg/backup/actions/csi/pvc_action.go
 - says: 'multiple VolumeGroupSnapshotClasses found for driver "{driver}"'
   lasts: true
   means: 'several VolumeGroupSnapshotClasses of {driver} have the label of Velero, and it does not know which to take'
   cure: 'Leave the label velero.io/csi-volumegroupsnapshot-class on one class only.'
-  run: ['# for all of them but one: kubectl label volumegroupsnapshotclass <class> velero.io/csi-volumegroupsnapshot-class-']
+  run:
+  - {changes: 'kubectl label volumegroupsnapshotclass <class> velero.io/csi-volumegroupsnapshot-class-', if: 'for all of them but one'}
   seen: 'failed to determine VolumeGroupSnapshotClass for CSI driver "rook-ceph.rbd.csi.ceph.com": multiple VolumeGroupSnapshotClasses found for driver "rook-ceph.rbd.csi.ceph.com" with label velero.io/csi-volumegroupsnapshot-class=true'
   source: https://github.com/velero-io/velero/blob/main/pkg/backup/actions/csi/pvc_action.go
 - says: 'is still mounted by other references ['
@@ -4452,8 +4614,8 @@ messages:
   means: 'the volume is mounted a second time on this node, so the kubelet does not let it go: by another PersistentVolume for the same folder, or because the directory of the kubelet is also reached by a second path (bind mount)'
   cure: 'Look at the paths in the message. Another PersistentVolume: end its pods on this node too, and let new pods share one claim. A second path to the kubelet: drain the node, mount that disk at /var/lib/kubelet itself instead of a bind mount, and reboot.'
   run:
-  - '# for another PersistentVolume, its pods on {node}: kubectl -n <namespace> delete pod <pods>'
-  - '# for a second path to the kubelet, before the mount is changed: kubectl drain {node} --ignore-daemonsets'
+  - {disrupts: 'kubectl -n <namespace> delete pod <pods>', if: 'for another PersistentVolume, its pods on {node}'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'for a second path to the kubelet, before the mount is changed'}
   seen: 'GetDeviceMountRefs check failed for volume "site" (UniqueName: "kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com^site") on node "worker1" : the device mount path "/var/lib/kubelet/plugins/kubernetes.io/csi/pv/site/globalmount" is still mounted by other references [/var/lib/kubelet/plugins/kubernetes.io/csi/pv/other/globalmount]'
   source: https://github.com/kubernetes/kubernetes/issues/105323
 - says: 'image not found: RBD image not found'
@@ -4464,10 +4626,10 @@ messages:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'
-  - '# if the image is listed there: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore {pool}/<id>'
-  - '# otherwise, to look for it under another name: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls {pool}'
-  - '# if it was renamed: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd rename {pool}/<present name> {pool}/<image>'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore {pool}/<id>', if: 'if the image is listed there'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls {pool}', if: 'otherwise, to look for it under another name'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd rename {pool}/<present name> {pool}/<image>', if: 'if it was renamed'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = fail to check rbd image status: (image not found: RBD image not found)'
   source: https://github.com/rook/rook/issues/9986
 - says: 'volumesnapshotclass.snapshot.storage.k8s.io "{snapclass}" not found'
@@ -4481,8 +4643,8 @@ messages:
   means: 'the disk under this volume takes no discards, so its free space cannot be given back to Ceph: above all, ceph-csi opens encrypted RBD volumes without them'
   cure: 'Nothing is broken: the volume only keeps the space that it has ever used. Take the ReclaimSpaceJob away for encrypted volumes. To get the space back, copy the data into a new claim.'
   run:
-  - '# if the claim has a schedule: kubectl -n {claim_ns} annotate pvc {claim} reclaimspace.csiaddons.openshift.io/schedule-'
-  - '# for a job that was made by hand: kubectl -n {claim_ns} delete reclaimspacejobs.csiaddons.openshift.io <name>'
+  - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} reclaimspace.csiaddons.openshift.io/schedule-', if: 'if the claim has a schedule'}
+  - {changes: 'kubectl -n {claim_ns} delete reclaimspacejobs.csiaddons.openshift.io <name>', if: 'for a job that was made by hand'}
   seen: 'fstrim: /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/1/globalmount: the discard operation is not supported'
   source: https://github.com/ceph/ceph-csi/issues/3563
 - says: 'Could not open ''/dev/{disk}'': Permission denied'
@@ -4491,14 +4653,15 @@ messages:
   cure: 'Set device_ownership_from_security_context to true in the configuration of containerd (section of the CRI plugin) or CRI-O on all nodes, restart the runtime and start the virtual machine again.'
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   run:
-  - '# for containerd, when the setting is written: systemctl restart containerd  # on {node}'
-  - '# for CRI-O, when the setting is written: systemctl restart crio  # on {node}'
+  - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'for containerd, when the setting is written'}
+  - {disrupts: 'systemctl restart crio', on: '{node}', if: 'for CRI-O, when the setting is written'}
   seen: 'qemu-kvm: -blockdev {"driver":"host_device","filename":"/dev/rootdisk","node-name":"libvirt-2-storage"}: Could not open ''/dev/rootdisk'': Permission denied'
   source: https://github.com/kubevirt/kubevirt/issues/11002
 - says: 'Failed to get "write" lock{...}Is another process using the image'
   means: 'another virtual machine or pod has the same disk open, and QEMU lets only one write to it'
   cure: 'Find who else uses the claim (Used By in "kubectl describe pvc") and stop it. If the other one ran on a node that died, make certain that the node is off before you start the machine again. Never name one claim in two machines, except for a read-only disk or with shareable: true.'
-  run: ['# if the other user is a virtual machine that may stop: virtctl -n {object_ns} stop <machine>']
+  run:
+  - {disrupts: 'virtctl -n {object_ns} stop <machine>', if: 'if the other user is a virtual machine that may stop'}
   seen: 'server error. command SyncVMI failed: internal error: qemu-kvm: Failed to get "write" lock Is another process using the image [/var/run/kubevirt-private/vmi-disks/data/disk.img]?'
   source: https://github.com/kubevirt/kubevirt/issues/10785
 - says: 'Filesystem has duplicate UUID'
@@ -4507,15 +4670,16 @@ messages:
   cure: 'Let the two pods run on different nodes, or add nouuid to mountOptions of the StorageClass (for a volume that exists: of its PersistentVolume). ceph-csi does so by itself for RBD volumes. The data is whole.'
   look: ['PersistentVolume/{pv} spec.mountOptions']
   run:
-  - '# to add nouuid for this volume: kubectl edit pv {pv}'
-  - '# and for new volumes: kubectl edit storageclass {storageclass}'
+  - {changes: 'kubectl edit pv {pv}', if: 'to add nouuid for this volume'}
+  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for new volumes'}
   seen: 'XFS (rbd1): Filesystem has duplicate UUID 11111111-2222-3333-4444-555555555555 - can''t mount'
   source: https://github.com/container-storage-interface/spec/issues/482
 - says: 'No handler found for ''fs subvolume metadata'
   lasts: true
   means: 'ceph-csi writes the names of claim and namespace to each CephFS volume, and this Ceph cluster is too old for that'
   cure: 'Set CSI_ENABLE_METADATA to false in the ConfigMap rook-ceph-operator-config (chart ceph-csi-cephfs: provisioner.setmetadata), or upgrade the Ceph cluster.'
-  run: ['# up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_METADATA":"false"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_METADATA":"false"}}''', if: 'up to Rook 1.19'}
   seen: 'API call not implemented server-side: No handler found for ''fs subvolume metadata set'''
   source: https://github.com/ceph/ceph-csi/issues/3347
 - says: 'parent chain is too long ('
@@ -4523,7 +4687,8 @@ messages:
   means: 'this image is a clone of a clone and so on, more than 16 deep, which the kernel cannot map'
   cure: 'Make the image independent of its parents with "rbd flatten <pool>/<image>" in the toolbox; this copies data and may take long. The pod then mounts it by itself. The data is whole.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
-  run: ['# if the pool has room for the copy: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {pool}/<image>']
+  run:
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {pool}/<image>', if: 'if the pool has room for the copy'}
   seen: 'rbd: parent chain is too long (17)'
   source: https://github.com/ceph/ceph-csi/issues/4013
 - says: 'failed to run mkfs.{fs} ({...}unknown option'
@@ -4532,8 +4697,8 @@ messages:
   cure: 'Recreate the StorageClass with mkfsOptions that fit the file system in csi.storage.k8s.io/fstype, or without them, and make the claim again; it is still empty.'
   look: ['StorageClass/{storageclass} parameters.mkfsOptions']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with mkfsOptions corrected, or without them: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with mkfsOptions corrected, or without them'}
   seen: 'failed to run mkfs.xfs ([-m 0 -K /dev/rbd3]) error: exit status 1, output: unknown option -m 0'
   source: https://github.com/ceph/ceph-csi/pull/3692
 - says: 'mount error 3 = No such process'
@@ -4542,8 +4707,8 @@ messages:
   cure: 'Name the monitors by their addresses in the configuration of the CSI driver (spec.monitors of the CephConnection, or ConfigMap ceph-csi-config) or in the volume.'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
-  - '# for a CephConnection of your own: kubectl -n {operator_ns} edit cephconnections.csi.ceph.io <name>'
-  - '# for ceph-csi without its operator: kubectl -n {operator_ns} edit configmap ceph-csi-config'
+  - {changes: 'kubectl -n {operator_ns} edit cephconnections.csi.ceph.io <name>', if: 'for a CephConnection of your own'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config', if: 'for ceph-csi without its operator'}
   seen: 'mount error 3 = No such process'
   source: https://github.com/coreos/coreos-kubernetes/issues/838
 - says: 'rbd: map failed: (3) No such process'
@@ -4552,8 +4717,8 @@ messages:
   cure: 'Name the monitors by their addresses in the configuration of the CSI driver (spec.monitors of the CephConnection, or ConfigMap ceph-csi-config).'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
-  - '# for a CephConnection of your own: kubectl -n {operator_ns} edit cephconnections.csi.ceph.io <name>'
-  - '# for ceph-csi without its operator: kubectl -n {operator_ns} edit configmap ceph-csi-config'
+  - {changes: 'kubectl -n {operator_ns} edit cephconnections.csi.ceph.io <name>', if: 'for a CephConnection of your own'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config', if: 'for ceph-csi without its operator'}
   seen: 'rbd: sysfs write failed rbd: map failed: (3) No such process'
   source: https://github.com/torvalds/linux/blob/master/net/ceph/messenger.c
 - says: 'ceph mount failed with (1) Operation not permitted'
@@ -4562,8 +4727,8 @@ messages:
   cure: 'Give the user the rights for this file system and path with "ceph fs authorize <filesystem> client.<user> <path> rw", or mount the path that "ceph auth get" allows. Rook''s own user client.csi-cephfs-node may mount all.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.rootPath']
   run:
-  - '# for the rights of the user: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>'
-  - '# if it shall have this path: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {filesystem} client.<user> <path> rw'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the rights of the user'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {filesystem} client.<user> <path> rw', if: 'if it shall have this path'}
   seen: 'ceph-fuse[5668]: ceph mount failed with (1) Operation not permitted'
   source: https://docs.ceph.com/en/latest/cephfs/client-auth/
 - says: 'ceph mount failed with (2) No such file or directory'
@@ -4571,14 +4736,16 @@ messages:
   means: 'the folder that the volume names does not exist in this CephFS filesystem'
   cure: 'Compare rootPath of the PersistentVolume with what "ceph fs subvolume getpath" tells or with the folders of the file system, and correct it in a new PersistentVolume; or create the folder, if the volume is new.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.rootPath']
-  run: ['# for the real path: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume getpath {filesystem} <subvolume> --group_name <group>']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume getpath {filesystem} <subvolume> --group_name <group>', if: 'for the real path'}
   seen: 'ceph-fuse[12595]: ceph mount failed with (2) No such file or directory'
   source: https://github.com/ceph/ceph/blob/main/src/ceph_fuse.cc
 - says: 'ceph mount failed with (110) Connection timed out'
   means: 'ceph-fuse got no answer from the monitors or from the MDS of the file system'
   cure: 'See in "ceph status" whether an MDS is active; if so, open ports 3300, 6789 and 6800-7568 from this node to the storage nodes.'
   look: ['Pods {ns} app=rook-ceph-mds']
-  run: ['# if an MDS is active and firewalld closes the ports: firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload  # on each host of Ceph, if it is on the host network']
+  run:
+  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if an MDS is active and firewalld closes the ports'}
   seen: 'ceph-fuse[1234]: ceph mount failed with (110) Connection timed out'
   source: https://github.com/ceph/ceph/blob/main/src/ceph_fuse.cc
 - says: 'Still connecting to unix:///csi/'
@@ -4591,7 +4758,8 @@ messages:
   lasts: true
   means: 'the VolumeSnapshot names VolumeSnapshotContent {content} as an existing snapshot, and that content was made for another VolumeSnapshot from a claim'
   cure: 'To take over the snapshot, make a new VolumeSnapshotContent with the same snapshotHandle in spec.source.snapshotHandle and deletionPolicy: Retain, and name it in the VolumeSnapshot.'
-  run: ['# as a pattern for the new one: kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml']
+  run:
+  - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml', if: 'as a pattern for the new one'}
   seen: 'snapshot default/restore expects a pre-provisioned VolumeSnapshotContent snapcontent-1 but gets a dynamically provisioned one'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'is bound, but VolumeSnapshotContent {content} is not bound to the VolumeSnapshot correctly'
@@ -4599,22 +4767,24 @@ messages:
   means: 'VolumeSnapshotContent {content} names another VolumeSnapshot than the one that uses it, mostly after the snapshot was deleted and made again or restored from a backup'
   cure: 'Write name and namespace of the VolumeSnapshot into spec.volumeSnapshotRef of a new VolumeSnapshotContent with the same snapshotHandle, without uid, and let the snapshot use that one. Set deletionPolicy: Retain before you delete the old one.'
   run:
-  - 'kubectl patch volumesnapshotcontent {content} --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}'''
-  - 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml'
+  - {changes: 'kubectl patch volumesnapshotcontent {content} --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}'''}
+  - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml'}
   seen: 'snapshot default/data is bound, but VolumeSnapshotContent snapcontent-1 is not bound to the VolumeSnapshot correctly, could not bind'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
 - says: 'Target PVC {claim} has already been bound, abort'
   lasts: true
   means: 'Velero restores data only into a claim that has no volume yet, and something else gave {claim} one'
   cure: 'See whether the volume that {claim} has now is needed. If not, delete the claim and restore it again; restore into another namespace (--namespace-mappings) if it is.'
-  run: ['# to restore beside the present data: velero restore create --from-backup <backup> --include-namespaces <namespace> --namespace-mappings <namespace>:<new namespace>']
+  run:
+  - {changes: 'velero restore create --from-backup <backup> --include-namespaces <namespace> --namespace-mappings <namespace>:<new namespace>', if: 'to restore beside the present data'}
   seen: 'Target PVC default/data has already been bound, abort'
   source: https://github.com/velero-io/velero/blob/main/pkg/exposer/generic_restore.go
 - says: 'Failed to wait for VolumeSnapshot {snapshot} to become ReadyToUse within timeout'
   lasts: true
   means: 'the CSI driver did not finish the snapshot {snapshot} in the time that Velero gives it'
   cure: 'Look at the events of the VolumeSnapshot and its VolumeSnapshotContent, and at the log of csi-snapshotter; if they show no error, the snapshot only takes long: raise spec.csiSnapshotTimeout of the Backup (--csi-snapshot-timeout).'
-  run: ['# if the snapshot only takes long: kubectl -n <namespace> patch schedules.velero.io <name> --type merge -p ''{"spec":{"template":{"csiSnapshotTimeout":"30m"}}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch schedules.velero.io <name> --type merge -p ''{"spec":{"template":{"csiSnapshotTimeout":"30m"}}}''', if: 'if the snapshot only takes long'}
   seen: 'Failed to wait for VolumeSnapshot default/velero-data-1 to become ReadyToUse within timeout 10m0s: context deadline exceeded'
   source: https://github.com/velero-io/velero/blob/main/pkg/backup/actions/csi/pvc_action.go
 - says: 'during the server starting, mark it as'
@@ -4622,14 +4792,16 @@ messages:
   means: 'the pod of Velero was started again while this backup or restore ran, mostly since it hit its memory limit, and Velero does not continue one'
   cure: 'Raise the memory limit of the Deployment velero if its last state is OOMKilled, then start the backup or restore again.'
   look: ['Deployment/velero/velero spec.template.spec.containers.*.resources.limits.memory']
-  run: ['# if its last state is OOMKilled: kubectl -n <namespace of velero> set resources deployment velero -c velero --limits=memory=<size>']
+  run:
+  - {disrupts: 'kubectl -n <namespace of velero> set resources deployment velero -c velero --limits=memory=<size>', if: 'if its last state is OOMKilled'}
   seen: 'found a backup with status "InProgress" during the server starting, mark it as "Failed"'
   source: https://github.com/velero-io/velero/blob/main/pkg/cmd/server/server.go
 - says: 'unexpected directory structure for host-pods volume'
   lasts: true
   means: 'the node-agent of Velero looks for the files of pods below /var/lib/kubelet/pods, and the kubelet of this cluster keeps them elsewhere'
   cure: 'Set hostPath of the volume host-pods of the DaemonSet node-agent (chart: nodeAgent.podVolumePath) to the real folder: MicroK8s /var/snap/microk8s/common/var/lib/kubelet/pods, k0s /var/lib/k0s/kubelet/pods, RancherOS /opt/rke/var/lib/kubelet/pods.'
-  run: ['# without Helm, with the folder pods of the kubelet: kubectl -n {object_ns} patch daemonset node-agent -p ''{"spec":{"template":{"spec":{"volumes":[{"name":"host-pods","hostPath":{"path":"<folder>"}}]}}}}''']
+  run:
+  - {disrupts: 'kubectl -n {object_ns} patch daemonset node-agent -p ''{"spec":{"template":{"spec":{"volumes":[{"name":"host-pods","hostPath":{"path":"<folder>"}}]}}}}''', if: 'without Helm, with the folder pods of the kubelet'}
   seen: 'An error occurred: unexpected directory structure for host-pods volume, ensure that the host-pods volume corresponds to the pods subdirectory of the kubelet root directory'
   source: https://github.com/velero-io/velero/issues/7286
 - says: 'expected one matching path: {path}, got 0'
@@ -4637,21 +4809,24 @@ messages:
   means: 'the node-agent of Velero does not see the volume of the pod below {path}: its folder host-pods is not that of the kubelet, or it may not read it'
   cure: 'Compare hostPath of the volume host-pods of the DaemonSet node-agent with the directory of the kubelet. On OpenShift and with SELinux run node-agent privileged. Only running pods can be backed up this way.'
   look: ['DaemonSet/velero/node-agent spec.template.spec.volumes.*.hostPath.path']
-  run: ['# without Helm, if host-pods is wrong or it must be privileged: kubectl -n <namespace of velero> edit daemonset node-agent']
+  run:
+  - {disrupts: 'kubectl -n <namespace of velero> edit daemonset node-agent', if: 'without Helm, if host-pods is wrong or it must be privileged'}
   seen: 'error exposing host path for pod volume: expected one matching path: /host_pods/1/volumes/*/pvc-1, got 0'
   source: https://github.com/velero-io/velero/blob/main/site/content/docs/main/file-system-backup.md
 - says: 'resolveSymlink: lstat /var/lib/kubelet: no such file or directory'
   lasts: true
   means: 'Velero copies a raw block volume, and its node-agent does not see /var/lib/kubelet of the node, which it needs for that'
   cure: 'Mount the hostPath /var/lib/kubelet/plugins into the DaemonSet node-agent under the same path, and run it privileged (velero install --privileged-node-agent); with the chart add it to nodeAgent.extraVolumes and extraVolumeMounts.'
-  run: ['# without Helm: kubectl -n <namespace of velero> edit daemonset node-agent']
+  run:
+  - {disrupts: 'kubectl -n <namespace of velero> edit daemonset node-agent', if: 'without Helm'}
   seen: 'data path backup failed: Failed to run kopia backup: unable to get local block device entry: resolveSymlink: lstat /var/lib/kubelet: no such file or directory'
   source: https://github.com/velero-io/velero/issues/7947
 - says: 'persistentvolumeclaims "{claim}" already exists. Warning: the in-cluster version is different than the backed-up version'
   lasts: true
   means: 'Velero does not touch claims that exist, so {claim} keeps its present data and nothing was restored into it'
   cure: 'To get the old data beside the present, restore into another namespace with --namespace-mappings. To replace it, stop the pods, make certain that the present data is not needed, delete the claim and restore again.'
-  run: ['# to restore beside the present data: velero restore create --from-backup <backup> --include-namespaces <namespace> --namespace-mappings <namespace>:<new namespace>']
+  run:
+  - {changes: 'velero restore create --from-backup <backup> --include-namespaces <namespace> --namespace-mappings <namespace>:<new namespace>', if: 'to restore beside the present data'}
   seen: 'could not restore, persistentvolumeclaims "data" already exists. Warning: the in-cluster version is different than the backed-up version'
   source: https://github.com/velero-io/velero/blob/main/pkg/restore/restore.go
 - says: 'Volume snapshots are not configured for this StorageClass [{snapclass}] [{disk}]'
@@ -4665,7 +4840,8 @@ messages:
   lasts: true
   means: 'a virtual machine can be put back to a snapshot only while it is off'
   cure: 'Stop the machine (virtctl stop) and create the VirtualMachineRestore again; or set targetReadinessPolicy: StopTarget in it, which stops the machine by itself.'
-  run: ['# before the restore is made again: virtctl -n {object_ns} stop <machine>']
+  run:
+  - {disrupts: 'virtctl -n {object_ns} stop <machine>', if: 'before the restore is made again'}
   seen: 'Restore target VMI must be powered off before restore operation'
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/storage/snapshot/restore.go
 - says: 'Cannot update vm disks or volumes until snapshot "{snapshot}" completes'
@@ -4678,21 +4854,24 @@ messages:
   lasts: true
   means: 'this virtual machine shall move to another node instead of being stopped, and it cannot: the rest of the message says why'
   cure: 'For disks that are not shared, use ReadWriteMany claims with volumeMode Block on Ceph RBD. Or set evictionStrategy: None (or LiveMigrateIfPossible), so that a drain may stop the machine; else its node cannot be drained.'
-  run: ['# if a drain may stop the machine, from its next start: kubectl -n {object_ns} patch virtualmachines.kubevirt.io <machine> --type merge -p ''{"spec":{"template":{"spec":{"evictionStrategy":"LiveMigrateIfPossible"}}}}''']
+  run:
+  - {changes: 'kubectl -n {object_ns} patch virtualmachines.kubevirt.io <machine> --type merge -p ''{"spec":{"template":{"spec":{"evictionStrategy":"LiveMigrateIfPossible"}}}}''', if: 'if a drain may stop the machine, from its next start'}
   seen: 'EvictionStrategy is set but vmi is not migratable; cannot migrate VMI: host-model CPU is not supported'
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/virt-handler/vm.go
 - says: 'DataVolume {disk} exceeds quota limits'
   lasts: true
   means: 'the ResourceQuota of the namespace leaves no room for the disk {disk}'
   cure: 'Delete claims that are no longer needed, or raise requests.storage and persistentvolumeclaims of the ResourceQuota. The pods that import a disk also count for CPU and memory.'
-  run: ['# to raise the quota: kubectl -n {object_ns} edit resourcequota']
+  run:
+  - {changes: 'kubectl -n {object_ns} edit resourcequota', if: 'to raise the quota'}
   seen: 'DataVolume root exceeds quota limits'
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/virt-controller/watch/vm/vm.go
 - says: 'is invalid because it has invalid backing file'
   lasts: true
   means: 'the disk image is only a difference to another image, which is not there'
   cure: 'Make one whole image out of both with "qemu-img convert -O qcow2 <image> <new image>" where the other one exists, and import that.'
-  run: ['# where both images lie: qemu-img convert -O qcow2 <image> <new image>']
+  run:
+  - {changes: 'qemu-img convert -O qcow2 <image> <new image>', if: 'where both images lie'}
   seen: 'Image /data/disk.qcow2 is invalid because it has invalid backing file /var/lib/images/base.qcow2'
   source: https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/image/qemu.go
 - says: 'ContentType Archive cannot have block volumeMode'
@@ -4712,8 +4891,8 @@ messages:
   means: 'something else on this node holds {device}: a mount that was left behind, LVM, or multipathd, which takes new disks of virtual machines'
   cure: 'See with "lsblk" and "grep rbd /proc/*/mountinfo" on the node who holds it, and end that. If it is multipathd, exclude these disks in the blacklist of /etc/multipath.conf and restart multipathd.'
   run:
-  - 'lsblk {device}; grep /dev/rbd /proc/*/mountinfo  # on {node}'
-  - '# if multipathd holds it, when the blacklist is in /etc/multipath.conf: systemctl restart multipathd  # on {node}'
+  - {reads: 'lsblk {device}; grep /dev/rbd /proc/*/mountinfo', on: '{node}'}
+  - {disrupts: 'systemctl restart multipathd', on: '{node}', if: 'if multipathd holds it, when the blacklist is in /etc/multipath.conf'}
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount: fsconfig system call failed: /dev/rbd0: Can''t open blockdev.'
   source: https://github.com/kubevirt/csi-driver/issues/146
 - says: 'UNEXPECTED INCONSISTENCY; RUN fsck MANUALLY'
@@ -4724,24 +4903,26 @@ messages:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
   run:
-  - '# when all pods of the volume are stopped: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair'
-  - '# then, in the direct-mount pod of Rook: rbd map {pool}/<image>'
-  - '# there, for the device that this prints: e2fsck -f <device>'
-  - '# and before the pods start again: rbd unmap <device>'
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair', if: 'when all pods of the volume are stopped'}
+  - {changes: 'rbd map {pool}/<image>', on: 'the direct-mount pod', if: 'then, in the direct-mount pod of Rook'}
+  - {destroys: 'e2fsck -f <device>', on: 'the direct-mount pod', if: 'there, for the device that this prints'}
+  - {disrupts: 'rbd unmap <device>', on: 'the direct-mount pod', if: 'and before the pods start again'}
   seen: '/dev/rbd1: UNEXPECTED INCONSISTENCY; RUN fsck MANUALLY. (i.e., without -a or -p options)'
   source: https://github.com/rook/rook/issues/11201
 - says: 'cannot mount {device} read-only'
   lasts: true
   means: 'the volume is a copy of a disk that was being written, and its file system must first finish its journal, which it cannot do read-only'
   cure: 'Make the claim as ReadWriteOnce from the same snapshot, mount it once in a pod, end the pod, and clone that claim for reading. Or add the mount option noload (ext4) or norecovery (XFS), if the last writes may be missing.'
-  run: ['# if the last writes may be missing, to add noload (ext4) or norecovery (XFS) to mountOptions: kubectl edit pv {pv}']
+  run:
+  - {changes: 'kubectl edit pv {pv}', if: 'if the last writes may be missing, to add noload (ext4) or norecovery (XFS) to mountOptions'}
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount: cannot mount /dev/rbd0 read-only.'
   source: https://github.com/kubernetes-csi/external-provisioner/pull/469
 - says: 'write access unavailable, cannot proceed (try mounting with noload)'
   lasts: true
   means: 'the volume is a copy of a disk that was being written, and its ext4 must first finish its journal, which it cannot do read-only'
   cure: 'Make the claim as ReadWriteOnce from the same snapshot, mount it once in a pod, end the pod, and clone that claim for reading. Or add the mount option noload, if the last writes may be missing.'
-  run: ['# if the last writes may be missing, to add noload to mountOptions: kubectl edit pv {pv}']
+  run:
+  - {changes: 'kubectl edit pv {pv}', if: 'if the last writes may be missing, to add noload to mountOptions'}
   seen: 'EXT4-fs (rbd2): write access unavailable, cannot proceed (try mounting with noload)'
   source: https://github.com/kubernetes-csi/external-provisioner/pull/469
 - says: 'globalmount/{image}: read-only file system'
@@ -4749,7 +4930,8 @@ messages:
   means: 'mountOptions of the StorageClass has ro, and the driver must write once to a new volume'
   cure: 'Take ro out of mountOptions of the StorageClass, and of the PersistentVolume if it exists; both can be changed in place. To read only, set readOnly: true at volumeMounts or persistentVolumeClaim of the pod.'
   look: ['PersistentVolume/{pv} spec.mountOptions']
-  run: ['kubectl edit pv/{pv} storageclass/{storageclass}']
+  run:
+  - {changes: 'kubectl edit pv/{pv} storageclass/{storageclass}'}
   seen: 'chmod /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount/0001-0024-1-0000000000000001-2: read-only file system'
   source: https://github.com/ceph/ceph-csi/issues/952
 - says: 'CSI driver does not support snapshot restore'
@@ -4771,8 +4953,8 @@ messages:
   means: 'csi-snapshotter runs beside the driver {driver}, which cannot take snapshots, so it ends itself again and again'
   cure: 'Remove the container csi-snapshotter from this controller pod; for Rook and the CSI operator switch the snapshotter of this driver off (snapshotPolicy: none in the Driver). If {driver} should be able to, its image is too old.'
   run:
-  - '# from Rook 1.20, or with the CSI operator alone: kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"snapshotPolicy":"none"}}'''
-  - '# for manifests of your own, to remove csi-snapshotter: kubectl -n {object_ns} edit {workload}'
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"snapshotPolicy":"none"}}''', if: 'from Rook 1.20, or with the CSI operator alone'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for manifests of your own, to remove csi-snapshotter'}
   seen: 'CSI driver cephfs.csi.ceph.com does not support ControllerCreateSnapshot'
   source: https://github.com/ceph/ceph-csi/issues/1593
 - says: 'fscrypt: unsupported state metadata='
@@ -4786,8 +4968,8 @@ messages:
   means: 'encryptionType of the StorageClass is {type}, and CephFS can encrypt only file by file'
   cure: 'Recreate the StorageClass with encryptionType: file, which needs a kernel with fscrypt for CephFS (6.6 or later), or without encrypted; or use an RBD StorageClass.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with file as encryptionType, or without encrypted: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with file as encryptionType, or without encrypted'}
   seen: 'unsupported encryption type block. only supported type is ''file'''
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go
 - says: 'missing vault CA in secret {secret}'
@@ -4795,8 +4977,8 @@ messages:
   means: 'the certificate authority for the key store Vault shall come from key {secret} of the CSI secret (vaultCAFromSecret), which has no such key'
   cure: 'Add key {secret} with the certificate in PEM form to the secret that the StorageClass names, or correct vaultCAFromSecret in the configuration of the key store. Volumes that wait are tried again by themselves.'
   run:
-  - '# for the secret that the StorageClass names: kubectl -n <namespace> patch secret <name> -p "{\"data\":{\"{secret}\":\"$(base64 -w0 <pem file>)\"}}"'
-  - '# or if vaultCAFromSecret is wrong: kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'
+  - {changes: 'kubectl -n <namespace> patch secret <name> -p "{\"data\":{\"{secret}\":\"$(base64 -w0 <pem file>)\"}}"', if: 'for the secret that the StorageClass names'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'or if vaultCAFromSecret is wrong'}
   seen: 'failed to initialize Vault certificates: missing vault CA in secret vault-ca'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/kms/vault.go
 - says: 'ambiguous backingSnapshotID {snapshot} in'
@@ -4815,7 +4997,8 @@ messages:
   lasts: true
   means: 'the csi-addons container is told to watch driver {driver}, and the socket beside it belongs to {other}'
   cure: 'Give both containers of the pod the same driver name, or let the operator write the pod again: delete the DaemonSet, which it makes anew.'
-  run: ['# if an operator wrote it (all its pods start anew): kubectl -n {operator_ns} delete daemonset <name>']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} delete daemonset <name>', if: 'if an operator wrote it (all its pods start anew)'}
   seen: 'CSI driver "rbd.csi.ceph.com" incorrectly identifies itself as "rook-ceph.rbd.csi.ceph.com"'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/sidecar/internal/volume-condition/volume/driver.go
 - says: 'create {...}: Permission denied'
@@ -4827,9 +5010,9 @@ messages:
   means: 'the kubelet does not hand CephFS volumes to the group of the pod (fsGroup), since Rook 1.20 no longer sets fsGroupPolicy for their driver'
   cure: 'Set spec.fsGroupPolicy: File in the Driver of CephFS (chart ceph-csi-drivers: drivers.cephfs.fsGroupPolicy), then start the pod again. If the operator cannot change the CSIDriver object, delete that object, which it makes anew.'
   run:
-  - '# if the path lies on CephFS (all its volumes then get the fsGroup of their pods when mounted): kubectl -n {operator_ns} patch drivers.csi.ceph.io rook-ceph.cephfs.csi.ceph.com --type merge -p ''{"spec":{"fsGroupPolicy":"File"}}'''
-  - '# if the CSIDriver does not follow: kubectl delete csidriver rook-ceph.cephfs.csi.ceph.com'
-  - '# when it has followed: kubectl -n {object_ns} delete pod {pod}'
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io rook-ceph.cephfs.csi.ceph.com --type merge -p ''{"spec":{"fsGroupPolicy":"File"}}''', if: 'if the path lies on CephFS (all its volumes then get the fsGroup of their pods when mounted)'}
+  - {changes: 'kubectl delete csidriver rook-ceph.cephfs.csi.ceph.com', if: 'if the CSIDriver does not follow'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when it has followed'}
   seen: 'mkdir: can''t create directory ''/data/files'': Permission denied'
   source: https://github.com/rook/rook/issues/17763
 - says: 'failed to load rbd kernel module ('
@@ -4837,7 +5020,8 @@ messages:
   means: 'the kernel of this node has no module rbd, or the container may not load it'
   cure: 'Run "modprobe rbd" on the node itself and write rbd into a file below /etc/modules-load.d, so that it is there after a reboot. If the module is not found, install the package with the extra modules of the kernel.'
   look: ['Node status.nodeInfo.kernelVersion']
-  run: ['modprobe rbd && echo rbd >> /etc/modules-load.d/ceph.conf  # on {node}']
+  run:
+  - {changes: 'modprobe rbd && echo rbd >> /etc/modules-load.d/ceph.conf', on: '{node}'}
   seen: 'rbd: failed to load rbd kernel module (1)'
   source: https://github.com/canonical/microceph/issues/145
 - says: 'failed to load ceph kernel module ('
@@ -4846,7 +5030,8 @@ messages:
   means: 'the kernel of this node has no module ceph, or the container may not load it'
   cure: 'Run "modprobe ceph" on the node itself and write ceph into a file below /etc/modules-load.d. If the volume is mounted all the same, the module was there already and the line means nothing.'
   look: ['Node status.nodeInfo.kernelVersion']
-  run: ['modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf  # on {node}']
+  run:
+  - {changes: 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf', on: '{node}'}
   seen: 'failed to load ceph kernel module (1)'
   source: https://github.com/ceph/ceph/blob/main/src/mount/mount.ceph.c
 - says: 'mount args: [-t ceph {monitors}:3300'
@@ -4857,7 +5042,8 @@ messages:
   means: 'the ClientProfile for this volume lacks the mount options that spec.csi.cephfs.kernelMountOptions of the CephCluster asks for ({value}): Rook 1.20 does not write them into profiles that exist'
   cure: 'Set ms_mode in the ClientProfile of the filesystem and of its subvolume groups: spec.cephFs.kernelMountOptions, for example ms_mode: prefer-crc. With the chart ceph-csi-drivers set kernelMountOptions in its values too. The mount is tried again by itself.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.clusterID']
-  run: ['# for the ClientProfile of this clusterID, with the mode in {value}: kubectl -n {operator_ns} patch clientprofiles.csi.ceph.io <name> --type merge -p ''{"spec":{"cephFs":{"kernelMountOptions":{"ms_mode":"<mode>"}}}}''']
+  run:
+  - {changes: 'kubectl -n {operator_ns} patch clientprofiles.csi.ceph.io <name> --type merge -p ''{"spec":{"cephFs":{"kernelMountOptions":{"ms_mode":"<mode>"}}}}''', if: 'for the ClientProfile of this clusterID, with the mode in {value}'}
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.0.10:3300:/volumes/csi/csi-vol-1/1 /var/lib/kubelet/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-1,mds_namespace=myfs,_netdev] stderr: mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/issues/17885
 - says: 'Snapshot is not supported for this volumeSource type [{disk}]'
@@ -4877,20 +5063,23 @@ messages:
   lasts: true
   means: 'a disk that several virtual machines share has a cache set, by which they would read old data'
   cure: 'Set cache: none at the disk with shareable: true in the VirtualMachine, or leave cache out.'
-  run: ['# for cache at the shared disk: kubectl -n {object_ns} edit virtualmachines.kubevirt.io <machine>']
+  run:
+  - {changes: 'kubectl -n {object_ns} edit virtualmachines.kubevirt.io <machine>', if: 'for cache at the shared disk'}
   seen: 'a sharable disk requires cache = none got: writethrough'
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/virt-launcher/virtwrap/converter/storage/disk.go
 - says: 'Unable to determine if PVC {claim} is shared, live migration requires'
   means: 'virt-handler does not know the claim {claim} of this machine yet, so it does not dare to move the machine'
   cure: 'Wait until the machine runs and its volumes are bound; the condition LiveMigratable is set anew then. If it stays, the claim was deleted or made again while the machine ran: stop and start the machine.'
-  run: ['# if it stays: virtctl -n {object_ns} restart <machine>']
+  run:
+  - {disrupts: 'virtctl -n {object_ns} restart <machine>', if: 'if it stays'}
   seen: 'cannot migrate VMI: Unable to determine if PVC root is shared, live migration requires that all PVCs must be shared (using ReadWriteMany access mode)'
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/virt-handler/vm.go
 - says: 'Unable to trigger hotplug population, claim {claim} not found'
   lasts: true
   means: 'a disk was added to the running virtual machine whose claim {claim} does not exist'
   cure: 'Create the claim or DataVolume {claim} in the namespace of the machine, or take the disk off again with "virtctl removevolume".'
-  run: ['# to take the disk off again: virtctl -n {object_ns} removevolume <machine> --volume-name={claim}']
+  run:
+  - {disrupts: 'virtctl -n {object_ns} removevolume <machine> --volume-name={claim}', if: 'to take the disk off again'}
   seen: 'Unable to trigger hotplug population, claim data2 not found'
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/virt-controller/watch/vmi/volume-hotplug.go
 - says: 'Importer pod cannot be scheduled'
@@ -4904,7 +5093,8 @@ messages:
   lasts: true
   means: 'files of this namespace are to be backed up for the first time, and the place for the backups is set to read-only'
   cure: 'Set accessMode: ReadWrite in the BackupStorageLocation, if this cluster may write there; a second cluster that only restores must keep it ReadOnly.'
-  run: ['# if this cluster may write there: kubectl -n <namespace> patch backupstoragelocations.velero.io <name> --type merge -p ''{"spec":{"accessMode":"ReadWrite"}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch backupstoragelocations.velero.io <name> --type merge -p ''{"spec":{"accessMode":"ReadWrite"}}''', if: 'if this cluster may write there'}
   seen: 'cannot create new backup repo for read-only backup storage location velero/default'
   source: https://github.com/velero-io/velero/blob/main/pkg/repository/provider/unified_repo.go
 - says: 'PV {volume} for PVC {claim} is not CSI provisioned'
@@ -4912,22 +5102,24 @@ messages:
   means: 'Velero shall snapshot several volumes together, and {volume} of claim {claim} was not made by a CSI driver'
   cure: 'Take the label velero.io/volume-group off the claim {claim}; its files can be backed up with the annotation backup.velero.io/backup-volumes at its pod.'
   run:
-  - '# in the namespace of the claim: kubectl -n <namespace> label pvc {claim} velero.io/volume-group-'
-  - '# to back up its files: kubectl -n <namespace> annotate pod <pod> backup.velero.io/backup-volumes=<volume of the pod>'
+  - {changes: 'kubectl -n <namespace> label pvc {claim} velero.io/volume-group-', if: 'in the namespace of the claim'}
+  - {changes: 'kubectl -n <namespace> annotate pod <pod> backup.velero.io/backup-volumes=<volume of the pod>', if: 'to back up its files'}
   seen: 'PV nfs-1 for PVC data is not CSI provisioned'
   source: https://github.com/velero-io/velero/blob/main/pkg/backup/actions/csi/pvc_action.go
 - says: 'Unable to find user supplied moverServiceAccount'
   lasts: true
   means: 'moverServiceAccount of the ReplicationSource or ReplicationDestination names a ServiceAccount that does not exist in its namespace'
   cure: 'Create the ServiceAccount, or leave moverServiceAccount out; VolSync then makes one of its own.'
-  run: ['# with the name in moverServiceAccount: kubectl -n {object_ns} create serviceaccount <name>']
+  run:
+  - {changes: 'kubectl -n {object_ns} create serviceaccount <name>', if: 'with the name in moverServiceAccount'}
   seen: 'Unable to find user supplied moverServiceAccount'
   source: https://github.com/backube/volsync/blob/main/internal/controller/utils/sahandler.go
 - says: 'ReplicationDestination latestImage is not a volumesnapshot'
   lasts: true
   means: 'the claim is to be filled from a ReplicationDestination that writes straight into a volume and so has no snapshot to copy'
   cure: 'Set copyMethod: Snapshot in the ReplicationDestination and trigger it once more; the claim is filled when the snapshot is ready.'
-  run: ['# before it is triggered once more, with restic, rsyncTLS or rclone as the mover: kubectl -n {object_ns} patch replicationdestinations.volsync.backube <name> --type merge -p ''{"spec":{"<mover>":{"copyMethod":"Snapshot"}}}''']
+  run:
+  - {changes: 'kubectl -n {object_ns} patch replicationdestinations.volsync.backube <name> --type merge -p ''{"spec":{"<mover>":{"copyMethod":"Snapshot"}}}''', if: 'before it is triggered once more, with restic, rsyncTLS or rclone as the mover'}
   seen: 'ReplicationDestination latestImage is not a volumesnapshot'
   source: https://github.com/backube/volsync/blob/main/internal/controller/volumepopulator_controller.go
 - says: 'in-tree volume volume plugin "{driver}" cannot use volume populator'
@@ -4941,7 +5133,8 @@ messages:
   means: 'the image of this volume is smaller than the file system in it: it was shrunk, or restored into a smaller image'
   cure: 'Do not run fsck. Make the image at least as large again as the file system with "rbd resize --size" in the toolbox (blocks times 4 KiB), then mount it. What lay beyond the end of a shrunk image is lost; restore that from a backup.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName', 'PersistentVolume/{pv} spec.capacity.storage']
-  run: ['# with at least {blocks} times 4 KiB: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd resize {pool}/<image> --size <size>']
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd resize {pool}/<image> --size <size>', if: 'with at least {blocks} times 4 KiB'}
   seen: 'EXT4-fs (rbd0): bad geometry: block count 2621440 exceeds size of device (1310720 blocks)'
   source: https://github.com/torvalds/linux/blob/master/fs/ext4/super.c
 - says: 'because of unsupported optional features ('
@@ -4949,13 +5142,15 @@ messages:
   means: 'the file system of this volume was made with features that the kernel of this node is too old for'
   cure: 'Let the pod run on a node with a newer kernel, or upgrade the kernel of this one. The data is whole; do not format the volume.'
   look: ['Node status.nodeInfo.kernelVersion']
-  run: ['# so that a new pod goes to another node: kubectl cordon {node}']
+  run:
+  - {changes: 'kubectl cordon {node}', if: 'so that a new pod goes to another node'}
   seen: 'EXT4-fs (rbd0): couldn''t mount RDWR because of unsupported optional features (10000)'
   source: https://github.com/torvalds/linux/blob/master/fs/ext4/super.c
 - says: 'resize2fs: Superblock checksum does not match superblock'
   means: 'resize2fs before 1.47.1 reads the beginning of the mounted volume just while the kernel writes it, and takes that for damage'
   cure: 'Wait: the kubelet tries again by itself, and mostly the next try succeeds. If it goes on, stop the pod and start it again, so that the file system grows when it is mounted.'
-  run: ['# if it goes on: kubectl -n {claim_ns} delete pod <pod>']
+  run:
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'if it goes on'}
   seen: 'resize2fs: Superblock checksum does not match superblock while trying to open /dev/rbd0'
   source: https://github.com/tytso/e2fsprogs/blob/master/doc/RelNotes/v1.47.1.txt
 - says: 'resize2fs: Bad magic number in super-block'
@@ -4964,18 +5159,18 @@ messages:
   cure: 'See with "blkid <device>" in the node plugin what it is. Do not format it. If it should be ext4, take a snapshot of the image first, then try "e2fsck -b 32768 <device>", which uses the copy of the lost beginning.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - '# to see what it is: blkid <device>  # on {node}'
-  - '# if it should be ext4, first: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair'
-  - '# then, while it is not mounted: e2fsck -b 32768 <device>  # on the node that maps it'
+  - {reads: 'blkid <device>', on: '{node}', if: 'to see what it is'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair', if: 'if it should be ext4, first'}
+  - {destroys: 'e2fsck -b 32768 <device>', on: 'the node that maps it', if: 'then, while it is not mounted'}
   seen: 'resize2fs: Bad magic number in super-block while trying to open /dev/rbd0'
   source: https://github.com/tytso/e2fsprogs/blob/master/lib/ext2fs/ext2_err.et.in
 - says: 'Device luks-{...}is still in use'
   means: 'the encrypted volume cannot be closed, since something on this node still has it mounted or open'
   cure: 'Delete the pods on this node that use the volume. If none is left, "lsblk" and "grep luks /proc/*/mountinfo" on the node show the process that keeps it; end that, or drain and reboot the node.'
   run:
-  - '# for all pods on {node} that use the volume: kubectl -n {claim_ns} delete pod <pods>'
-  - '# if nothing else frees it, before the reboot: kubectl drain {node} --ignore-daemonsets'
-  - 'lsblk; grep luks /proc/*/mountinfo  # on {node}'
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'for all pods on {node} that use the volume'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if nothing else frees it, before the reboot'}
+  - {reads: 'lsblk; grep luks /proc/*/mountinfo', on: '{node}'}
   seen: 'Device luks-rbd-0001-0009-rook-ceph-0000000000000002-1 is still in use.'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/cryptsetup.go
 - says: 'Metadata CRC error detected at'
@@ -4984,9 +5179,9 @@ messages:
   cure: 'Stop the pods of the volume and take a snapshot of the image first. Let the kernel mount it once, so that its log is replayed, unmount it and run "xfs_repair -n <device>" to see the damage, then "xfs_repair <device>". Look at the health of Ceph and the memory of the node too.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - '# when all pods of the volume are stopped: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair'
-  - '# with the image mapped, mounted once and unmounted: xfs_repair -n <device>  # on the node that maps it'
-  - '# when you have read what it would change: xfs_repair <device>  # on the node that maps it'
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair', if: 'when all pods of the volume are stopped'}
+  - {reads: 'xfs_repair -n <device>', on: 'the node that maps it', if: 'with the image mapped, mounted once and unmounted'}
+  - {destroys: 'xfs_repair <device>', on: 'the node that maps it', if: 'when you have read what it would change'}
   seen: 'XFS (rbd0): Metadata CRC error detected at xfs_agi_read_verify+0xce/0xf0 [xfs], xfs_agi block 0x2'
   source: https://github.com/torvalds/linux/blob/master/fs/xfs/xfs_error.c
 - says: 'warning: mounting fs with errors, running e2fsck is recommended'
@@ -4997,10 +5192,10 @@ messages:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
   run:
-  - '# when all pods of the volume are stopped: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair'
-  - '# then, in the direct-mount pod of Rook: rbd map {pool}/<image>'
-  - '# there, for the device that this prints: e2fsck -f <device>'
-  - '# and before the pods start again: rbd unmap <device>'
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair', if: 'when all pods of the volume are stopped'}
+  - {changes: 'rbd map {pool}/<image>', on: 'the direct-mount pod', if: 'then, in the direct-mount pod of Rook'}
+  - {destroys: 'e2fsck -f <device>', on: 'the direct-mount pod', if: 'there, for the device that this prints'}
+  - {disrupts: 'rbd unmap <device>', on: 'the direct-mount pod', if: 'and before the pods start again'}
   seen: 'EXT4-fs (rbd0): warning: mounting fs with errors, running e2fsck is recommended'
   source: https://github.com/torvalds/linux/blob/master/fs/ext4/super.c
 - says: 'no matches for kind "VolumeSnapshot{kind}" in version "snapshot.storage.k8s.io/v1beta1"'
@@ -5019,7 +5214,8 @@ messages:
   lasts: true
   means: 'another backup, restore or clean-up works on the same restic repository, or one died and left its lock'
   cure: 'Wait if one runs. If none does, set spec.restic.unlock of the ReplicationSource to a new word, such as the date: the next run takes stale locks away first. Give each ReplicationSource a repository of its own.'
-  run: ['# if no other run works on the repository: kubectl -n <namespace> patch replicationsources.volsync.backube <name> --type merge -p ''{"spec":{"restic":{"unlock":"<word>"}}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch replicationsources.volsync.backube <name> --type merge -p ''{"spec":{"restic":{"unlock":"<word>"}}}''', if: 'if no other run works on the repository'}
   seen: 'unable to create lock in backend: repository is already locked by PID 20 on volsync-src-data-x7k2p by  (UID 0, GID 0)'
   source: https://github.com/backube/volsync/blob/main/docs/usage/restic/index.rst
 - says: 'some files/attrs were not transferred (see previous errors) (code 23)'
@@ -5027,8 +5223,8 @@ messages:
   means: 'the mover pod of VolSync may not read all files or may not set their owners, since it runs without root'
   cure: 'Give it the user of the application in moverSecurityContext of the ReplicationSource and ReplicationDestination. If files of several users must keep their owners, annotate the namespace with volsync.backube/privileged-movers=true.'
   run:
-  - '# for moverSecurityContext, and the same at the destination: kubectl -n {object_ns} edit replicationsources.volsync.backube <name>'
-  - '# if files of several users must keep their owners, and the mover may run as root: kubectl annotate namespace {object_ns} --overwrite volsync.backube/privileged-movers=true'
+  - {changes: 'kubectl -n {object_ns} edit replicationsources.volsync.backube <name>', if: 'for moverSecurityContext, and the same at the destination'}
+  - {changes: 'kubectl annotate namespace {object_ns} --overwrite volsync.backube/privileged-movers=true', if: 'if files of several users must keep their owners, and the mover may run as root'}
   seen: 'rsync error: some files/attrs were not transferred (see previous errors) (code 23) at main.c(1330) [sender=3.2.5]'
   source: https://github.com/backube/volsync/blob/main/docs/usage/permissionmodel.rst
 - says: 'source Volume ID {volume} not found'
@@ -5039,10 +5235,10 @@ messages:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'
-  - '# if the image is listed there: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore {pool}/<id>'
-  - '# otherwise, to look for it under another name: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls {pool}'
-  - '# if it was renamed: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd rename {pool}/<present name> {pool}/<image>'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore {pool}/<id>', if: 'if the image is listed there'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls {pool}', if: 'otherwise, to look for it under another name'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd rename {pool}/<present name> {pool}/<image>', if: 'if it was renamed'}
   seen: 'failed to take snapshot of the volume: rpc error: code = NotFound desc = source Volume ID 0001-0009-rook-ceph-0000000000000002-1 not found'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go
 - says: 'snapshot handle {snapshot} is not available'
@@ -5054,7 +5250,8 @@ messages:
   lasts: true
   means: 'VolumeSnapshotContent {content} shall go, but it never got a snapshot in Ceph, so the driver has nothing to delete and the object stays'
   cure: 'See in "kubectl describe" that status.snapshotHandle is empty and no VolumeSnapshot is being taken. Then remove the finalizers of {content}; nothing is left behind in Ceph.'
-  run: ['# if status.snapshotHandle is empty and no snapshot is being taken: kubectl patch volumesnapshotcontent {content} --type merge -p ''{"metadata":{"finalizers":null}}''']
+  run:
+  - {changes: 'kubectl patch volumesnapshotcontent {content} --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'if status.snapshotHandle is empty and no snapshot is being taken'}
   seen: 'failed to delete snapshot content snapcontent-1: snapshotHandle is missing'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/sidecar-controller/csi_handler.go
 - says: 'CSI driver neither supports controller resize nor node resize'
@@ -5062,7 +5259,8 @@ messages:
   means: 'csi-resizer runs beside a driver that cannot enlarge volumes, so it ends itself again and again'
   cure: 'Remove the container csi-resizer from this controller pod. If the driver is one of Ceph, its image is older than the side containers: take the images of one Rook release.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
-  run: ['# for manifests of your own, to remove csi-resizer: kubectl -n {object_ns} edit {workload}']
+  run:
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for manifests of your own, to remove csi-resizer'}
   seen: 'CSI driver neither supports controller resize nor node resize'
   source: https://github.com/kubernetes-csi/external-resizer/blob/master/pkg/resizer/csi_resizer.go
 - says: 'code = Unavailable desc = error reading from server: EOF'
@@ -5079,8 +5277,8 @@ messages:
   means: 'the VolumeGroupSnapshotClass of CephFS does not say which Ceph cluster is meant'
   cure: 'Recreate the VolumeGroupSnapshotClass with parameters.clusterID set to the namespace of the CephCluster, and take the group snapshot again.'
   run:
-  - '# for the class of the group snapshot: kubectl get volumegroupsnapshotclass <class> -o yaml > groupsnapshotclass.yaml'
-  - '# with clusterID set to {ns} in the parameters: kubectl replace --force -f groupsnapshotclass.yaml'
+  - {reads: 'kubectl get volumegroupsnapshotclass <class> -o yaml > groupsnapshotclass.yaml', if: 'for the class of the group snapshot'}
+  - {changes: 'kubectl replace --force -f groupsnapshotclass.yaml', if: 'with clusterID set to {ns} in the parameters'}
   seen: 'rpc error: code = InvalidArgument desc = missing or empty clusterID'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/groupcontrollerserver.go
 - says: 'XFS ({device}): Metadata corruption detected at'
@@ -5089,9 +5287,9 @@ messages:
   cure: 'Stop the pods of the volume and take a snapshot of the image first. Let the kernel mount it once, so that its log is replayed, unmount it and run "xfs_repair -n <device>" to see the damage, then "xfs_repair <device>". Look at the health of Ceph and the memory of the node too.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - '# when all pods of the volume are stopped: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair'
-  - '# with the image mapped, mounted once and unmounted: xfs_repair -n <device>  # on the node that maps it'
-  - '# when you have read what it would change: xfs_repair <device>  # on the node that maps it'
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair', if: 'when all pods of the volume are stopped'}
+  - {reads: 'xfs_repair -n <device>', on: 'the node that maps it', if: 'with the image mapped, mounted once and unmounted'}
+  - {destroys: 'xfs_repair <device>', on: 'the node that maps it', if: 'when you have read what it would change'}
   seen: 'XFS (rbd1): Metadata corruption detected at xfs_inode_buf_verify+0x178/0x180 [xfs], xfs_inode block 0x40'
   source: https://github.com/torvalds/linux/blob/master/fs/xfs/xfs_error.c
 - says: 'Lost connection to unix:///csi/csi-provisioner.sock'
@@ -5100,7 +5298,8 @@ messages:
   lasts: true
   means: 'csi-provisioner 3.6.2, which this Rook release deploys, drops its idle connection to the driver after half an hour and ends at the next claim; the other replica then waits for the lease and does the same'
   cure: 'Take csi-provisioner v3.6.3: upgrade Rook to 1.13.3 or later, or set ROOK_CSI_PROVISIONER_IMAGE in the ConfigMap rook-ceph-operator-config. Until then a claim is served some minutes late; the driver and Ceph are well.'
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":"registry.k8s.io/sig-storage/csi-provisioner:v3.6.3"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":"registry.k8s.io/sig-storage/csi-provisioner:v3.6.3"}}'''}
   seen: 'Lost connection to unix:///csi/csi-provisioner.sock.'
   source: https://github.com/rook/rook/issues/13458
 - says: 'rbd: failed to add secret ''{user}'' to kernel'
@@ -5108,7 +5307,8 @@ messages:
   means: 'the kernel of this node does not know the type of the key of {user}, which is mostly the newer aes256k'
   cure: 'Upgrade the nodes to Linux 7.0 or a kernel that has it from there (Talos 1.14). Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Volumes that are mounted go on.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
-  run: ['# until all nodes have such a kernel, with a generation that is one higher, and a count of at least 1, which keeps the keys in use: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''']
+  run:
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'until all nodes have such a kernel, with a generation that is one higher, and a count of at least 1, which keeps the keys in use'}
   seen: 'rbd: failed to add secret ''csi-rbd-node.2'' to kernel rbd: map failed: (524) Unknown error 524'
   source: https://github.com/siderolabs/talos/issues/14385
 - says: 'failed to get device for stagingtarget path'
@@ -5117,8 +5317,8 @@ messages:
   means: 'the kubelet of newer Kubernetes does not tell ceph-csi where the volume is staged, and ceph-csi before 3.8 needs that to make its file system larger'
   cure: 'Upgrade Rook to 1.11 or later, which brings ceph-csi 3.8; the file system then grows by itself. The image of the volume is large enough already: until then its file system can be made larger by hand on the node, with resize2fs (ext4) or xfs_growfs (xfs), while the pod runs.'
   run:
-  - '# until the upgrade, for ext4: resize2fs <device>  # on {node}'
-  - '# for XFS: xfs_growfs <mount point>  # on {node}'
+  - {changes: 'resize2fs <device>', on: '{node}', if: 'until the upgrade, for ext4'}
+  - {changes: 'xfs_growfs <mount point>', on: '{node}', if: 'for XFS'}
   seen: 'NodeExpandVolume.NodeExpandVolume failed for volume "pvc-2db0ad94" : Expander.NodeExpand failed to expand the volume : rpc error: code = Internal desc = failed to get device for stagingtarget path /var/lib/kubelet/pods/06ea39f5/volumes/kubernetes.io~csi/pvc-2db0ad94/mount'
   source: https://github.com/ceph/ceph-csi/issues/3623
 - says: 'fetching NodeStageSecretRef {secret} failed: secrets {...}not found'
@@ -5126,8 +5326,8 @@ messages:
   means: 'the volume was made with the Secret {secret} (namespace/name), and that one is gone'
   cure: 'The data is whole. Restart the Rook operator first: it writes the Secrets in the namespace of the CephCluster again (external Ceph cluster: run its import script again). If this one lies elsewhere, create it with exactly this namespace and name, and copy userID and userKey from the Secret that Rook keeps now: a volume never changes the name of its Secret.'
   run:
-  - '# unless the cluster is external: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# if {secret} is none that Rook writes, with the values of the Secret that it keeps now: kubectl -n <namespace> create secret generic <name> --from-literal=userID=<user> --from-literal=userKey=<key>'
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external'}
+  - {changes: 'kubectl -n <namespace> create secret generic <name> --from-literal=userID=<user> --from-literal=userKey=<key>', if: 'if {secret} is none that Rook writes, with the values of the Secret that it keeps now'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : fetching NodeStageSecretRef rook-ceph/rook-csi-rbd-node failed: secrets "rook-csi-rbd-node" not found'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_attacher.go
 - says: 'fetching NodePublishSecretRef {secret} failed: secrets {...}not found'
@@ -5135,8 +5335,8 @@ messages:
   means: 'the volume was made with the Secret {secret} (namespace/name), and that one is gone'
   cure: 'The data is whole. Restart the Rook operator first: it writes the Secrets in the namespace of the CephCluster again (external Ceph cluster: run its import script again). If this one lies elsewhere, create it with exactly this namespace and name, and copy userID and userKey from the Secret that Rook keeps now: a volume never changes the name of its Secret.'
   run:
-  - '# unless the cluster is external: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# if {secret} is none that Rook writes, with the values of the Secret that it keeps now: kubectl -n <namespace> create secret generic <name> --from-literal=userID=<user> --from-literal=userKey=<key>'
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external'}
+  - {changes: 'kubectl -n <namespace> create secret generic <name> --from-literal=userID=<user> --from-literal=userKey=<key>', if: 'if {secret} is none that Rook writes, with the values of the Secret that it keeps now'}
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : fetching NodePublishSecretRef rook-ceph/rook-csi-rbd-node failed: secrets "rook-csi-rbd-node" not found'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_mounter.go
 - says: 'failed to load secret "{secret}": secrets {...}not found'
@@ -5144,22 +5344,24 @@ messages:
   means: 'the volume was made with the Secret {secret} (namespace/name), and that one is gone'
   cure: 'The data is whole. Restart the Rook operator first: it writes the Secrets in the namespace of the CephCluster again (external Ceph cluster: run its import script again). If this one lies elsewhere, create it with exactly this namespace and name, and copy userID and userKey from the Secret that Rook keeps now: a volume never changes the name of its Secret.'
   run:
-  - '# unless the cluster is external: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# if {secret} is none that Rook writes, with the values of the Secret that it keeps now: kubectl -n <namespace> create secret generic <name> --from-literal=userID=<user> --from-literal=userKey=<key>'
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external'}
+  - {changes: 'kubectl -n <namespace> create secret generic <name> --from-literal=userID=<user> --from-literal=userKey=<key>', if: 'if {secret} is none that Rook writes, with the values of the Secret that it keeps now'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : failed to load secret "rook-ceph/rook-csi-rbd-provisioner": secrets "rook-csi-rbd-provisioner" not found'
   source: https://github.com/kubernetes-csi/external-attacher/blob/release-4.12/pkg/controller/csi_handler.go
 - says: 'volume mode "Ephemeral" not supported by driver {driver} (only supports'
   lasts: true
   means: 'the pod names the driver {driver} directly among its volumes (csi:), and that driver serves only volumes of claims'
   cure: 'Use a claim instead. If the volume should live and die with the pod, write ephemeral.volumeClaimTemplate with a StorageClass of Rook into that volume of the pod.'
-  run: ['# to put a claim in its place: kubectl -n {object_ns} edit {workload}']
+  run:
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to put a claim in its place'}
   seen: 'MountVolume.SetUp failed for volume "data" : volume mode "Ephemeral" not supported by driver rook-ceph.rbd.csi.ceph.com (only supports ["Persistent"])'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_mounter.go
 - says: 'volume mode "Ephemeral" not supported by driver {driver} (no CSIDriver object)'
   lasts: true
   means: 'the pod names the driver {driver} directly among its volumes (csi:), and no driver of this name is installed'
   cure: 'For Ceph use a claim with a StorageClass of Rook: its volumes cannot be named directly in a pod. For another driver correct its name in the pod, or install the driver.'
-  run: ['# to put a claim in its place, or to correct the name: kubectl -n {object_ns} edit {workload}']
+  run:
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to put a claim in its place, or to correct the name'}
   seen: 'MountVolume.SetUp failed for volume "data" : volume mode "Ephemeral" not supported by driver rbd.csi.ceph.com (no CSIDriver object)'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_mounter.go
 - says: 'requested read-only file system'
@@ -5172,7 +5374,8 @@ messages:
 - says: 'volume uses the ReadWriteOncePod access mode and is already in use by another pod'
   means: 'the claim may be used by one pod only (ReadWriteOncePod), and another pod on this node has it'
   cure: 'End the other pod first. If several pods should share the data, copy it into a new claim with ReadWriteOnce (pods of one node) or, on CephFS, ReadWriteMany.'
-  run: ['# if the other pod may end: kubectl -n {object_ns} delete pod <other pod>']
+  run:
+  - {disrupts: 'kubectl -n {object_ns} delete pod <other pod>', if: 'if the other pod may end'}
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : volume uses the ReadWriteOncePod access mode and is already in use by another pod'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/util/operationexecutor/operation_generator.go
 - says: 'found PV object {volume} but its pv.Spec.ClaimRef.UID {old} does not point to claim.UID'
@@ -5181,8 +5384,8 @@ messages:
   cure: 'The data is whole. Set the reclaim policy of {volume} to Retain first. Then delete the new claim, take uid and resourceVersion out of spec.claimRef of {volume}, and make the claim again with spec.volumeName: {volume}.'
   look: ['PersistentVolume/{volume} spec.claimRef']
   run:
-  - 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''
-  - '# when the new claim is gone, before it is made again: kubectl patch pv {volume} --type merge -p ''{"spec":{"claimRef":{"uid":null,"resourceVersion":null}}}'''
+  - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
+  - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'when the new claim is gone, before it is made again'}
   seen: 'Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], failed to process volumes=[data]: error processing PVC shop/data: found PV object pvc-1 but its pv.Spec.ClaimRef.UID 11 does not point to claim.UID 22'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
 - says: 'globalmount: file exists'
@@ -5190,8 +5393,8 @@ messages:
   means: 'the old mount of the volume on this node is dead, since its client was blocklisted or its ceph-fuse process ended, and it blocks the folder'
   cure: 'End all pods that use the volume on this node; the dead mount then goes with them, and new pods mount afresh. If it stays, drain the node and reboot it.'
   run:
-  - '# for all pods on {node} that use the volume: kubectl -n {claim_ns} delete pod <pods>'
-  - '# if the mount stays, before the reboot: kubectl drain {node} --ignore-daemonsets'
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'for all pods on {node} that use the volume'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if the mount stays, before the reboot'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : kubernetes.io/csi: attacher.MountDevice failed to create dir "/var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/ab12/globalmount":  mkdir /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/ab12/globalmount: file exists'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_attacher.go
 - says: 'failed to remove dir [{path}]: remove {...}: directory not empty'
@@ -5199,8 +5402,8 @@ messages:
   means: 'files lie in the folder where the volume was mounted: something wrote there while it was not mounted, so the pod does not end'
   cure: 'Look with "findmnt" on the node that nothing is mounted at or below {path}: deleting below a mount deletes the data in Ceph. Then move the files elsewhere. The kubelet removes the empty folder by itself, and the pod ends.'
   run:
-  - 'findmnt -l | grep -F {path}  # on {node}'
-  - '# only if that prints nothing: mkdir <new folder> && find {path} -mindepth 1 -maxdepth 1 -exec mv -t <new folder> {} +  # on {node}'
+  - {reads: 'findmnt -l | grep -F {path}', on: '{node}'}
+  - {changes: 'mkdir <new folder> && find {path} -mindepth 1 -maxdepth 1 -exec mv -t <new folder> {} +', on: '{node}', if: 'only if that prints nothing'}
   seen: 'UnmountVolume.TearDown failed for volume "data" : kubernetes.io/csi: Unmounter.TearDownAt failed to clean mount dir [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount]: kubernetes.io/csi: failed to remove dir [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount]: remove /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: directory not empty'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_mounter.go
 - says: 'found, but error not a directory occurred when trying to remove the volumes dir'
@@ -5209,8 +5412,8 @@ messages:
   means: 'the node went down hard while a pod used a volume, and kubelets before 1.27 cannot clear away the file vol_data.json that was left behind'
   cure: 'It only fills the log. Look with "findmnt" on the node that nothing is mounted in the folder of that pod below /var/lib/kubelet/pods. Then delete the one file vol_data.json there, never the whole folder: below a mount that would delete the data in Ceph. Kubernetes 1.27 and later clear it away by themselves.'
   run:
-  - '# with the uid of the pod in the message: findmnt -l | grep <uid>  # on {node}'
-  - '# only if that prints nothing: rm /var/lib/kubelet/pods/<uid>/volumes/kubernetes.io~csi/<volume>/vol_data.json  # on {node}'
+  - {reads: 'findmnt -l | grep <uid>', on: '{node}', if: 'with the uid of the pod in the message'}
+  - {changes: 'rm /var/lib/kubelet/pods/<uid>/volumes/kubernetes.io~csi/<volume>/vol_data.json', on: '{node}', if: 'only if that prints nothing'}
   seen: 'orphaned pod "1d4bfc07" found, but error not a directory occurred when trying to remove the volumes dir'
   source: https://github.com/kubernetes/kubernetes/issues/105536
 - says: 'found, but error occurred when trying to remove the volumes dir: not a directory'
@@ -5219,8 +5422,8 @@ messages:
   means: 'the node went down hard while a pod used a volume, and kubelets before 1.27 cannot clear away the file vol_data.json that was left behind'
   cure: 'It only fills the log. Look with "findmnt" on the node that nothing is mounted in the folder of that pod below /var/lib/kubelet/pods. Then delete the one file vol_data.json there, never the whole folder: below a mount that would delete the data in Ceph. Kubernetes 1.27 and later clear it away by themselves.'
   run:
-  - '# with the uid of the pod in the message: findmnt -l | grep <uid>  # on {node}'
-  - '# only if that prints nothing: rm /var/lib/kubelet/pods/<uid>/volumes/kubernetes.io~csi/<volume>/vol_data.json  # on {node}'
+  - {reads: 'findmnt -l | grep <uid>', on: '{node}', if: 'with the uid of the pod in the message'}
+  - {changes: 'rm /var/lib/kubelet/pods/<uid>/volumes/kubernetes.io~csi/<volume>/vol_data.json', on: '{node}', if: 'only if that prints nothing'}
   seen: 'orphaned pod "228e5c3e" found, but error occurred when trying to remove the volumes dir: not a directory'
   source: https://github.com/kubernetes/kubernetes/issues/114698
 - says: 'found, but failed to rmdir() volume at path {path}: directory not empty'
@@ -5228,8 +5431,8 @@ messages:
   means: 'a pod is gone from the node, but files lie in the folder of its volume, left by a hard shutdown or written while it was not mounted'
   cure: 'It does no harm and only fills the log. Look with "findmnt" on the node that nothing is mounted at or below {path}: deleting below a mount deletes the data in Ceph. Move files that you need elsewhere, and delete the rest.'
   run:
-  - 'findmnt -l | grep -F {path}  # on {node}'
-  - '# only if that prints nothing: mkdir <new folder> && find {path} -mindepth 1 -maxdepth 1 -exec mv -t <new folder> {} +  # on {node}'
+  - {reads: 'findmnt -l | grep -F {path}', on: '{node}'}
+  - {changes: 'mkdir <new folder> && find {path} -mindepth 1 -maxdepth 1 -exec mv -t <new folder> {} +', on: '{node}', if: 'only if that prints nothing'}
   seen: 'orphaned pod "1d4bfc07" found, but failed to rmdir() volume at path /var/lib/kubelet/pods/1d4bfc07/volumes/kubernetes.io~csi/pvc-1: directory not empty'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/kubelet/kubelet_volumes.go
 - says: 'UnmountDevice failed to load volume data file'
@@ -5237,13 +5440,15 @@ messages:
   lasts: true
   means: 'the kubelets of Kubernetes 1.24.0 to 1.27.1 sometimes unmount a volume twice; the second time fails, and the node never gives the volume free'
   cure: 'Restart the kubelet of this node; running pods go on. Kubernetes 1.24.14, 1.25.10, 1.26.5, 1.27.2 and later do not have this fault.'
-  run: ['systemctl restart kubelet  # on {node}']
+  run:
+  - {disrupts: 'systemctl restart kubelet', on: '{node}'}
   seen: 'kubernetes.io/csi: UnmountDevice failed to load volume data file [/var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/9ea2]: kubernetes.io/csi: failed to open volume data file'
   source: https://github.com/kubernetes/kubernetes/pull/116138
 - says: 'for CSI driver "{driver}" failed. Another driver with the same name is already registered'
   means: 'a second node plugin on this node wants the same driver name {driver}: ceph-csi is installed twice, or the old pod has not ended'
   cure: 'A pod that hangs in Terminating must end first. Of two installations only one can serve {driver}: give the newer one another name before it has volumes (Rook 1.13 to 1.19: CSI_DRIVER_NAME_PREFIX in the ConfigMap rook-ceph-operator-config), since a volume keeps the name of its driver.'
-  run: ['# on Rook 1.13 to 1.19, only if this installation has no volumes yet: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_DRIVER_NAME_PREFIX":"<prefix>"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_DRIVER_NAME_PREFIX":"<prefix>"}}''', if: 'on Rook 1.13 to 1.19, only if this installation has no volumes yet'}
   seen: 'RegisterPlugin error -- plugin registration failed with err: kubernetes.io/csi: RegisterPlugin for CSI driver "rbd.csi.ceph.com" failed. Another driver with the same name is already registered with a higher supported version: "1.0.0"'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_plugin.go
 - says: 'failed to parse node''s "csi.volume.kubernetes.io/nodeid" annotation value'
@@ -5251,8 +5456,8 @@ messages:
   means: 'the annotation csi.volume.kubernetes.io/nodeid of the node is no valid JSON, as after a change by hand, so no driver can register there'
   cure: 'Remove the annotation; volumes that are mounted stay so. Then delete the node plugin pods of this node: the kubelet writes the annotation again when they register.'
   run:
-  - 'kubectl annotate node {node} csi.volume.kubernetes.io/nodeid-'
-  - '# then, unless ceph-fuse or rbd-nbd is in use: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)'''
+  - {changes: 'kubectl annotate node {node} csi.volume.kubernetes.io/nodeid-'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'then, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'error updating Node object with CSI driver node info: error updating node: timed out waiting for the condition; caused by: failed to parse node''s "csi.volume.kubernetes.io/nodeid" annotation value ("x") err=invalid character'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/nodeinfomanager/nodeinfomanager.go
 - says: 'volume is still in use by node, according to Node status'
@@ -5282,9 +5487,9 @@ messages:
   cure: 'Format nothing: the data is whole. Set the reclaim policy of the PersistentVolume to Retain and save it and its claim as YAML. Then delete both and make them again with the right spec.csi.fsType, without uid and resourceVersion in spec.claimRef.'
   look: ['PersistentVolume/{pv} spec.csi.fsType']
   run:
-  - 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''
-  - 'kubectl get pv {pv} -o yaml > {pv}.yaml'
-  - 'kubectl -n {claim_ns} get pvc {claim} -o yaml > claim-{claim}.yaml'
+  - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
+  - {reads: 'kubectl get pv {pv} -o yaml > {pv}.yaml'}
+  - {reads: 'kubectl -n {claim_ns} get pvc {claim} -o yaml > claim-{claim}.yaml'}
   seen: 'Configured to mount disk /dev/rbd0 as ext4 but current format is xfs, things might break'
   source: https://github.com/kubernetes/mount-utils/blob/release-1.36/mount_linux.go
 - says: 'but current format is unknown data, probably partitions'
@@ -5341,14 +5546,15 @@ messages:
   cure: 'See that a node plugin pod runs on {node_name}. Label the node with the keys in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS), and delete that pod, so that it reports them.'
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
-  - '# for each label that the driver uses: kubectl label node {node_name} <label>=<value>'
-  - '# then, for its node plugin there: kubectl -n {operator_ns} delete pod <node plugin pod>'
+  - {changes: 'kubectl label node {node_name} <label>=<value>', if: 'for each label that the driver uses'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then, for its node plugin there'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error generating accessibility requirements: no topology key found for node worker-1'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/topology.go
 - says: 'failed to get selected CSINode {node_name}: csinode'
   means: 'the pod was given to node {node_name}, for which Kubernetes has no CSINode: the node was deleted, or its kubelet has not written one'
   cure: 'If the node is gone, the pod gets another one by itself. If it is there, restart its kubelet, which writes the CSINode; running pods go on.'
-  run: ['# if the node is still there: systemctl restart kubelet  # on {node_name}']
+  run:
+  - {disrupts: 'systemctl restart kubelet', on: '{node_name}', if: 'if the node is still there'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": failed to get selected CSINode worker-1: csinode.storage.k8s.io "worker-1" not found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/topology.go
 - says: 'secrets specified in parameters but value of either namespace or name is empty'
@@ -5356,8 +5562,8 @@ messages:
   means: 'the class has a parameter for a secret whose value is empty'
   cure: 'Delete the class and make it again with plain names of the secret and of its namespace in the parameters csi.storage.k8s.io/...-secret-name and -secret-namespace. Existing volumes are not touched.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if it is the StorageClass, with plain names in secret-name and secret-namespace: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with plain names in secret-name and secret-namespace'}
   seen: 'failed to get name and namespace template from params: Provisioner secrets specified in parameters but value of either namespace or name is empty'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'error resolving value {...}: invalid tokens: ['
@@ -5365,8 +5571,8 @@ messages:
   means: 'a secret parameter of the class has a placeholder that cannot be filled, as an annotation that the claim lacks'
   cure: 'Delete the class and make it again with plain names of the secret and of its namespace in the parameters csi.storage.k8s.io/...-secret-name and -secret-namespace. Existing volumes are not touched.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if it is the StorageClass, with plain names in secret-name and secret-namespace: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with plain names in secret-name and secret-namespace'}
   seen: 'failed to provision volume with StorageClass "block": error resolving value "${pvc.annotations[''team'']}": invalid tokens: ["pvc.annotations[''team'']"]'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: '"{secret}" is not a valid secret name'
@@ -5375,8 +5581,8 @@ messages:
   means: 'the class names a secret "{secret}", which is no possible name of one'
   cure: 'Delete the class and make it again with plain names of the secret and of its namespace in the parameters csi.storage.k8s.io/...-secret-name and -secret-namespace. Existing volumes are not touched.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if it is the StorageClass, with plain names in secret-name and secret-namespace: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with plain names in secret-name and secret-namespace'}
   seen: 'failed to provision volume with StorageClass "block": "Rook_CSI" is not a valid secret name'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'error getting snapshotcontent {content} for snapshot {snapshot}'
@@ -5389,7 +5595,8 @@ messages:
   lasts: true
   means: 'VolumeSnapshotContent {content} belongs to another VolumeSnapshot than {snapshot}'
   cure: 'Make a VolumeSnapshotContent of its own for this snapshot, with the same snapshotHandle, deletionPolicy: Retain, and spec.volumeSnapshotRef set to the name and namespace of this VolumeSnapshot.'
-  run: ['# as a pattern for the new one: kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml']
+  run:
+  - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml', if: 'as a pattern for the new one'}
   seen: 'snapshotcontent snapcontent-1 for snapshot nightly is bound to a different snapshot'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'snapshotcontent {content} for snapshot {snapshot} is handled by a different CSI driver than requested by StorageClass {class}'
@@ -5404,15 +5611,16 @@ messages:
   cure: 'If you still need the data, set its reclaim policy to Retain first. To let the deletion go on, give the volume the annotations volume.kubernetes.io/provisioner-deletion-secret-name and volume.kubernetes.io/provisioner-deletion-secret-namespace (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster).'
   look: ['PersistentVolume/{volume} spec.persistentVolumeReclaimPolicy']
   run:
-  - '# if you still need the data: kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''
-  - '# only if its data may go, as the deletion then goes on: kubectl annotate pv {volume} --overwrite volume.kubernetes.io/provisioner-deletion-secret-name=<secret> volume.kubernetes.io/provisioner-deletion-secret-namespace={ns}'
+  - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if you still need the data'}
+  - {changes: 'kubectl annotate pv {volume} --overwrite volume.kubernetes.io/provisioner-deletion-secret-name=<secret> volume.kubernetes.io/provisioner-deletion-secret-namespace={ns}', if: 'only if its data may go, as the deletion then goes on'}
   seen: 'claim reference does not exists in volume: pvc-1, proceeding to delete without secrets.'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'failed to get storageclass: {class}, proceeding to delete without secrets'
   lasts: true
   means: 'StorageClass {class} was deleted before its volumes, and with it the name of the secret that deletes them'
   cure: 'If you still need the data, set the reclaim policy of the volumes to Retain first. To let the deletion go on, create StorageClass {class} again as it was.'
-  run: ['# for each volume whose data you still need, before the class is made again: kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''']
+  run:
+  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'for each volume whose data you still need, before the class is made again'}
   seen: 'failed to get storageclass: rook-ceph-block, proceeding to delete without secrets. storageclass.storage.k8s.io "rook-ceph-block" not found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
 - says: 'because provisioning previously failed with infeasible error'
@@ -5431,28 +5639,32 @@ messages:
   lasts: true
   means: 'the claim is being deleted, so no snapshot of it can begin'
   cure: 'If its data is still needed, set the reclaim policy of its PersistentVolume to Retain at once; the image then stays in Ceph. Otherwise delete the VolumeSnapshot.'
-  run: ['# if its data is still needed, at once, for the volume of that claim: kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''']
+  run:
+  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if its data is still needed, at once, for the volume of that claim'}
   seen: 'Failed to create snapshot content with error snapshot controller failed to update data on API server: cannot add finalizer on claim because it is being deleted'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/snapshot_controller.go
 - says: 'cannot get credentials for snapshot content "{content}"'
   lasts: true
   means: 'the secret that the annotations of VolumeSnapshotContent {content} name cannot be read, mostly because it is gone'
   cure: 'Create that secret again, or correct the annotations snapshot.storage.kubernetes.io/deletion-secret-name and snapshot.storage.kubernetes.io/deletion-secret-namespace of the VolumeSnapshotContent (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster). It is then tried again by itself.'
-  run: ['# with rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner: kubectl annotate volumesnapshotcontent {content} --overwrite snapshot.storage.kubernetes.io/deletion-secret-name=<secret> snapshot.storage.kubernetes.io/deletion-secret-namespace={ns}']
+  run:
+  - {changes: 'kubectl annotate volumesnapshotcontent {content} --overwrite snapshot.storage.kubernetes.io/deletion-secret-name=<secret> snapshot.storage.kubernetes.io/deletion-secret-namespace={ns}', if: 'with rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner'}
   seen: 'Failed to create snapshot: failed to get input parameters to create snapshot for content snapcontent-1: "cannot get credentials for snapshot content \"snapcontent-1\""'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/sidecar-controller/snapshot_controller.go
 - says: 'Failed to get snapshot credentials'
   lasts: true
   means: 'the secret that the annotations of the snapshot''s content name cannot be read, mostly because it is gone, so the snapshot is not deleted'
   cure: 'Create that secret again, or correct the annotations snapshot.storage.kubernetes.io/deletion-secret-name and snapshot.storage.kubernetes.io/deletion-secret-namespace of the VolumeSnapshotContent (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster). It is then tried again by itself.'
-  run: ['# with rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner: kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/deletion-secret-name=<secret> snapshot.storage.kubernetes.io/deletion-secret-namespace={ns}']
+  run:
+  - {changes: 'kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/deletion-secret-name=<secret> snapshot.storage.kubernetes.io/deletion-secret-namespace={ns}', if: 'with rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner'}
   seen: 'Failed to get snapshot credentials'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/sidecar-controller/snapshot_controller.go
 - says: 'err: secret name or namespace not specified'
   lasts: true
   means: 'an annotation of the snapshot''s content that should name its secret is empty'
   cure: 'Create that secret again, or correct the annotations snapshot.storage.kubernetes.io/deletion-secret-name and snapshot.storage.kubernetes.io/deletion-secret-namespace of the VolumeSnapshotContent (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster). It is then tried again by itself.'
-  run: ['# with rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner: kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/deletion-secret-name=<secret> snapshot.storage.kubernetes.io/deletion-secret-namespace={ns}']
+  run:
+  - {changes: 'kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/deletion-secret-name=<secret> snapshot.storage.kubernetes.io/deletion-secret-namespace={ns}', if: 'with rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner'}
   seen: 'cannot retrieve secrets for snapshot content "snapcontent-1", err: secret name or namespace not specified'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/sidecar-controller/snapshot_controller.go
 - says: 'exactly one of volumeHandle and snapshotHandle'
@@ -5484,22 +5696,24 @@ messages:
   means: 'the parameters of a VolumeGroupSnapshotClass cannot be changed'
   cure: 'Save the class, delete it, and create it with the new parameters, or run the upgrade again. Snapshots that exist stay.'
   run:
-  - '# for the class in the message: kubectl get volumegroupsnapshotclass <class> -o yaml > groupsnapshotclass.yaml'
-  - '# with the new parameters in the file: kubectl replace --force -f groupsnapshotclass.yaml'
+  - {reads: 'kubectl get volumegroupsnapshotclass <class> -o yaml > groupsnapshotclass.yaml', if: 'for the class in the message'}
+  - {changes: 'kubectl replace --force -f groupsnapshotclass.yaml', if: 'with the new parameters in the file'}
   seen: 'The VolumeGroupSnapshotClass "csi-cephfsplugin-groupsnapclass" is invalid: parameters: Invalid value: "object": parameters are immutable once set'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/client/apis/volumegroupsnapshot/v1/types.go
 - says: 'default snapshot class: {class} already exists for driver: {driver}'
   lasts: true
   means: 'VolumeSnapshotClass {class} is already the default one of driver {driver}'
   cure: 'Take the annotation snapshot.storage.kubernetes.io/is-default-class off {class} first, or leave it out of the new class.'
-  run: ['# if the new class shall be the default: kubectl annotate volumesnapshotclass {class} snapshot.storage.kubernetes.io/is-default-class-']
+  run:
+  - {changes: 'kubectl annotate volumesnapshotclass {class} snapshot.storage.kubernetes.io/is-default-class-', if: 'if the new class shall be the default'}
   seen: 'admission webhook "validation-webhook.snapshot.storage.k8s.io" denied the request: default snapshot class: rbd-snap already exists for driver: rook-ceph.rbd.csi.ceph.com'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/v6.3.0/pkg/validation-webhook/snapshot.go
 - says: 'is pre-provisioned while expecting a dynamically provisioned one'
   lasts: true
   means: 'the VolumeSnapshot asks for a new snapshot, but a VolumeSnapshotContent made by hand, as by a restored backup, has the name that the new one would get'
   cure: 'Set deletionPolicy: Retain on that VolumeSnapshotContent, so that its snapshot stays in Ceph. To use it, make the VolumeSnapshot again with its name in spec.source.volumeSnapshotContentName; for a new snapshot make a VolumeSnapshot with another name.'
-  run: ['# for the content in the message: kubectl patch volumesnapshotcontent <content> --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}''']
+  run:
+  - {changes: 'kubectl patch volumesnapshotcontent <content> --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}''', if: 'for the content in the message'}
   seen: 'VolumeSnapshotContent snapcontent-1 is pre-provisioned while expecting a dynamically provisioned one'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/snapshot_controller.go
 - says: 'VolumeGroupSnapshotContent is missing'
@@ -5517,14 +5731,16 @@ messages:
   lasts: true
   means: 'the VolumeGroupSnapshot names no VolumeGroupSnapshotClass, and no default was found'
   cure: 'Make it again with spec.volumeGroupSnapshotClassName, or give the class of this driver the annotation groupsnapshot.storage.kubernetes.io/is-default-class: "true".'
-  run: ['# for the class of this driver: kubectl annotate volumegroupsnapshotclass <class> --overwrite groupsnapshot.storage.kubernetes.io/is-default-class=true']
+  run:
+  - {changes: 'kubectl annotate volumegroupsnapshotclass <class> --overwrite groupsnapshot.storage.kubernetes.io/is-default-class=true', if: 'for the class of this driver'}
   seen: 'checkAndUpdateGroupSnapshotClass failed to setDefaultClass cannot find default group snapshot class'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/groupsnapshot_controller_helper.go
 - says: 'failed to take group snapshot {snapshot} without a group snapshot class'
   lasts: true
   means: 'the VolumeGroupSnapshot names no VolumeGroupSnapshotClass, and no default was found'
   cure: 'Make it again with spec.volumeGroupSnapshotClassName, or give the class of this driver the annotation groupsnapshot.storage.kubernetes.io/is-default-class: "true".'
-  run: ['# for the class of this driver: kubectl annotate volumegroupsnapshotclass <class> --overwrite groupsnapshot.storage.kubernetes.io/is-default-class=true']
+  run:
+  - {changes: 'kubectl annotate volumegroupsnapshotclass <class> --overwrite groupsnapshot.storage.kubernetes.io/is-default-class=true', if: 'for the class of this driver'}
   seen: 'failed to create group snapshot content with error failed to get input parameters to create group snapshot nightly: "failed to take group snapshot nightly without a group snapshot class"'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/groupsnapshot_controller_helper.go
 - says: 'cannot snapshot a non-CSI volume'
@@ -5537,7 +5753,8 @@ messages:
   lasts: true
   means: 'several PersistentVolumes stand for the same volume in Ceph ({handle})'
   cure: 'Keep the one whose claim is used. Set the reclaim policy of the others to Retain before you delete them: otherwise the volume in Ceph is deleted with them.'
-  run: ['# for each PersistentVolume of {handle} that is to go, first: kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''']
+  run:
+  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'for each PersistentVolume of {handle} that is to go, first'}
   seen: 'findPersistentVolumeByCSIDriverHandle: multiple PVs found for for volumeHandle:[0001-0009-rook-ceph-1] and CSI driver:[rook-ceph.rbd.csi.ceph.com]'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/groupsnapshot_controller_helper.go
 - says: 'VolumeGroupSnapshot CRDs were not found; disabling the VolumeGroupSnapshot feature'
@@ -5545,9 +5762,9 @@ messages:
   means: 'the CRDs for group snapshots are missing or too old, so csi-snapshotter takes none'
   cure: 'Nothing to do if you use no VolumeGroupSnapshots. Otherwise install the CRDs and the snapshot-controller of the release of csi-snapshotter that runs, and restart the controller pods of the drivers.'
   run:
-  - '# if you use group snapshots, in the release of csi-snapshotter: kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>'''
-  - '# then: kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>'''
-  - '# then: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)'''
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'if you use group snapshots, in the release of csi-snapshotter'}
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then'}
   seen: 'VolumeGroupSnapshot CRDs were not found; disabling the VolumeGroupSnapshot feature for this run. Install the VolumeGroupSnapshot CRDs to use this feature: context deadline exceeded'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/cmd/csi-snapshotter/main.go
 - says: 'because expansion previously failed with infeasible error'
@@ -5557,20 +5774,23 @@ messages:
   look:
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.resources.requests.storage'
   - 'PersistentVolumeClaim/{claim_ns}/{claim} status.capacity.storage'
-  run: ['# from Kubernetes 1.32, to ask for less, but more than it has: kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"resources":{"requests":{"storage":"<size>"}}}}''']
+  run:
+  - {changes: 'kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"resources":{"requests":{"storage":"<size>"}}}}''', if: 'from Kubernetes 1.32, to ask for less, but more than it has'}
   seen: 'skipping volume expansion for pvc shop/data, because expansion previously failed with infeasible error'
   source: https://github.com/kubernetes-csi/external-resizer/blob/release-2.2/pkg/controller/expand_and_recover.go
 - says: 'cannot delete: ClientProfileReplication CRs still reference this profile'
   means: 'a ClientProfileReplication still names the ClientProfile'
   cure: 'Delete the ClientProfileReplication objects first; the ClientProfile then goes by itself.'
-  run: ['# for each one that names this ClientProfile: kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io <name>']
+  run:
+  - {changes: 'kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io <name>', if: 'for each one that names this ClientProfile'}
   seen: 'failed to reconcile ClientProfileReplication: cannot delete: ClientProfileReplication CRs still reference this profile: [dr]'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/clientprofile_controller.go
 - says: 'Failed to parse owner ref annotation on CSI Driver'
   lasts: true
   means: 'the annotation by which the operator knows its CSIDriver was changed by hand'
   cure: 'Delete that CSIDriver; the operator writes it again. Volumes that are mounted stay so; only new mounts wait until it is back.'
-  run: ['# for the CSIDriver of this Driver: kubectl delete csidriver <name>']
+  run:
+  - {changes: 'kubectl delete csidriver <name>', if: 'for the CSIDriver of this Driver'}
   seen: 'Failed to parse owner ref annotation on CSI Driver'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/driver_controller.go
 - says: 'csi.ceph.io {...}''.name'' cannot be empty'
@@ -5583,7 +5803,8 @@ messages:
   lasts: true
   means: 'the operator of the CSI drivers was not told its own namespace'
   cure: 'Set the variable OPERATOR_NAMESPACE of its Deployment to the namespace where it runs, or apply csi-operator.yaml of your Rook release again.'
-  run: ['kubectl -n {object_ns} set env deployment/ceph-csi-controller-manager -c manager OPERATOR_NAMESPACE={object_ns}']
+  run:
+  - {disrupts: 'kubectl -n {object_ns} set env deployment/ceph-csi-controller-manager -c manager OPERATOR_NAMESPACE={object_ns}'}
   seen: 'manager requires namespace to be registered for controllers to reconcile {"error": "OPERATOR_NAMESPACE must be set"}'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/utils/core.go
 - says: 'file exists in socketPath {path} but it''s not a socket'
@@ -5591,8 +5812,8 @@ messages:
   means: 'something else lies where the node plugin wants its socket ({path})'
   cure: 'A folder there mostly comes from a hostPath mount with the wrong path. Move it away on the node, and delete the node plugin pod there; volumes that are mounted stay so.'
   run:
-  - '# for the path on the node that the pod sees as {path}: mv <path> <new place>  # on {node}'
-  - '# then: kubectl -n {operator_ns} delete pod <node plugin pod>'
+  - {changes: 'mv <path> <new place>', on: '{node}', if: 'for the path on the node that the pod sees as {path}'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then'}
   seen: 'file exists in socketPath /registration/rook-ceph.rbd.csi.ceph.com-reg.sock but it''s not a socket.: &{name:x}'
   source: https://github.com/kubernetes-csi/node-driver-registrar/blob/release-2.17/pkg/util/util_unix.go
 - says: 'is immutable after creation except resources.requests'
@@ -5606,9 +5827,9 @@ messages:
   means: 'details of the driver were changed in a PersistentVolume, and Kubernetes fixes them when it is made'
   cure: 'Put the former values back, or make it anew: end the pods that use it, set its reclaim policy to Retain, and save it and its claim as YAML. Then delete both and create them with the new values, without uid and resourceVersion in spec.claimRef.'
   run:
-  - '# before it is made anew: kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''
-  - 'kubectl get pv {pv} -o yaml > {pv}.yaml'
-  - 'kubectl -n {claim_ns} get pvc {claim} -o yaml > claim-{claim}.yaml'
+  - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'before it is made anew'}
+  - {reads: 'kubectl get pv {pv} -o yaml > {pv}.yaml'}
+  - {reads: 'kubectl -n {claim_ns} get pvc {claim} -o yaml > claim-{claim}.yaml'}
   seen: 'The PersistentVolume "pvc-1" is invalid: spec.persistentvolumesource: Forbidden: spec.persistentvolumesource is immutable after creation'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/apis/core/validation/validation.go
 - says: 'Cannot bind to requested volume "{volume}": the volume is marked for deletion'
@@ -5617,8 +5838,8 @@ messages:
   cure: 'If its data is needed, set its reclaim policy to Retain at once and save it as YAML. When it is gone, create it again from that, without uid and resourceVersion; the claim then binds to it.'
   look: ['PersistentVolume/{volume} spec.persistentVolumeReclaimPolicy']
   run:
-  - '# if its data is needed, at once: kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''
-  - '# after that, so that the copy has Retain too: kubectl get pv {volume} -o yaml > {volume}.yaml'
+  - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if its data is needed, at once'}
+  - {reads: 'kubectl get pv {volume} -o yaml > {volume}.yaml', if: 'after that, so that the copy has Retain too'}
   seen: 'Cannot bind to requested volume "pvc-1": the volume is marked for deletion "pvc-1"'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/controller/volume/persistentvolume/pv_controller.go
 - says: 'waiting for pod {pod} to be scheduled'
@@ -5632,15 +5853,16 @@ messages:
   cure: 'See whether a node plugin pod runs on each node that shall take the pod. If none is there, its tolerations or node affinity keep it away: set them under nodePlugin of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS and CSI_PLUGIN_NODE_AFFINITY).'
   look: ['Pods {operator_ns} app={driver}-nodeplugin']
   run:
-  - '# up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS and CSI_PLUGIN_NODE_AFFINITY: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# from Rook 1.20, for nodePlugin: kubectl -n {operator_ns} edit drivers.csi.ceph.io {driver}'
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS and CSI_PLUGIN_NODE_AFFINITY'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {driver}', if: 'from Rook 1.20, for nodePlugin'}
   seen: '0/3 nodes are available: 3 rook-ceph.rbd.csi.ceph.com CSI driver is not installed on the node.'
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/nodevolumelimits/csi.go
 - says: 'Internal error occurred: {count} default StorageClasses were found'
   lasts: true
   means: '{count} StorageClasses are marked as default, and this release of Kubernetes allows only one'
   cure: 'Take the annotation storageclass.kubernetes.io/is-default-class off all but one. Claims that name their class work meanwhile.'
-  run: ['# for all of them but one: kubectl annotate storageclass <class> storageclass.kubernetes.io/is-default-class-']
+  run:
+  - {changes: 'kubectl annotate storageclass <class> storageclass.kubernetes.io/is-default-class-', if: 'for all of them but one'}
   seen: 'persistentvolumeclaims "data" is forbidden: Internal error occurred: 2 default StorageClasses were found'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.24/plugin/pkg/admission/storage/storageclass/setdefault/admission.go
 - says: 'Lost connection to CSI driver, exiting'
@@ -5653,7 +5875,8 @@ messages:
   lasts: true
   means: 'the VolumeSnapshotContent of this snapshot names another VolumeSnapshot, mostly after the snapshot was deleted and made again or restored from a backup'
   cure: 'Write name and namespace of the VolumeSnapshot into spec.volumeSnapshotRef of a new VolumeSnapshotContent with the same snapshotHandle, without uid, and let the snapshot use that one. Set deletionPolicy: Retain before you delete the old one.'
-  run: ['# for the old content, first: kubectl patch volumesnapshotcontent <content> --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}''']
+  run:
+  - {changes: 'kubectl patch volumesnapshotcontent <content> --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}''', if: 'for the old content, first'}
   seen: 'VolumeSnapshotContent is not bound to the VolumeSnapshot correctly'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/snapshot_controller.go
 - says: 'failed to provision volume with StorageClass "{class}": {...}failed to create rbd image: rbd: ret=-2, No such file'
@@ -5661,7 +5884,8 @@ messages:
   means: 'Ceph lacks something that a new image needs: the pool in dataPool of StorageClass {class}, or the RADOS namespace that the CSI configuration names'
   cure: 'Compare dataPool of the StorageClass with "ceph osd lspools", and radosNamespace in the CSI configuration with "rbd namespace ls" of the pool. Create what is missing (CephBlockPool, CephBlockPoolRadosNamespace); waiting claims are then tried again by themselves.'
   look: ['StorageClass/{class} parameters.dataPool', 'StorageClass/{class} parameters.clusterID']
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd namespace ls {pool}']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd namespace ls {pool}'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-2, No such file or directory'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/image/CreateRequest.cc
 - says: 'failed to provision volume with StorageClass "{class}": {...}failed to create rbd image: rbd: ret=-2, No such file'
@@ -5670,8 +5894,8 @@ messages:
   means: 'pool {value}, which StorageClass {class} names as dataPool, does not exist in Ceph'
   cure: 'Create {value} as a CephBlockPool, or recreate StorageClass {class} with a dataPool that exists. Deleting a StorageClass touches no volume, and waiting claims are tried again by themselves.'
   run:
-  - 'kubectl get storageclass {class} -o yaml > {class}.yaml'
-  - '# if {value} is the wrong name, with a dataPool that exists: kubectl replace --force -f {class}.yaml'
+  - {reads: 'kubectl get storageclass {class} -o yaml > {class}.yaml'}
+  - {changes: 'kubectl replace --force -f {class}.yaml', if: 'if {value} is the wrong name, with a dataPool that exists'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-ec": rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-2, No such file or directory'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/image/CreateRequest.cc
 - says: 'failed to provision volume with StorageClass "{class}": {...}failed to create rbd image: rbd: ret=-2, No such file'
@@ -5681,23 +5905,24 @@ messages:
   cure: 'Create it with a CephBlockPoolRadosNamespace, or "rbd namespace create" in an external cluster. Waiting claims are then tried again by themselves. If no namespace is meant, set clusterID of the StorageClass to the cluster itself.'
   look: ['StorageClass/{class} parameters.clusterID']
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd namespace ls {value}'
-  - '# for an external cluster: rbd namespace create {value}/<namespace>  # on a host of Ceph'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd namespace ls {value}'}
+  - {changes: 'rbd namespace create {value}/<namespace>', on: 'a host of Ceph', if: 'for an external cluster'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-2, No such file or directory'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/image/CreateRequest.cc
 - says: 'rbd: ret=-30, Read-only file system'
   lasts: true
   means: 'the image is the secondary copy of a mirrored volume, and Ceph lets nobody change it there'
   cure: 'Do it on the cluster where the volume is primary. If this cluster is to take over, set replicationState: primary in its VolumeReplication, but only after the other side is demoted or surely down, or both sides get different data.'
-  run: ['# if this cluster is to take over, after the other side is demoted or surely down: kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''', if: 'if this cluster is to take over, after the other side is demoted or surely down'}
   seen: 'rpc error: code = Internal desc = rbd: ret=-30, Read-only file system'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
 - says: 'desc = rbd image {image} has {count} snapshots'
   means: 'image {image}, which is to be copied, has {count} snapshots, and above a limit (450 unless it was changed) ceph-csi makes no more copies, since the kernel maps no image with many more'
   cure: 'Wait a while first: ceph-csi has told Ceph to make older copies independent, which frees their snapshots, and it tries again by itself. If the number does not fall, delete VolumeSnapshots that nobody needs any more, and look for tasks that fail.'
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all {image}'
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all {image}'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'}
   seen: 'rpc error: code = ResourceExhausted desc = rbd image replicapool/csi-vol-1 has 451 snapshots'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'desc = {volume} image does not exist'
@@ -5705,9 +5930,9 @@ messages:
   means: 'the volume to copy is not in Ceph any more: its image was deleted, renamed or moved to the trash outside of Kubernetes'
   cure: 'Do not delete the source claim. Look for its image (spec.csi.volumeAttributes.imageName of its PersistentVolume) with "rbd ls" and "rbd trash ls"; "rbd trash restore" brings it back while it lies in the trash. If it is gone, fill the new claim from a VolumeSnapshot or a backup.'
   run:
-  - '# with the pool of the source volume: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls <pool>'
-  - '# if its image is listed there: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore <pool>/<id>'
-  - '# otherwise, to look for it under another name: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls <pool>'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls <pool>', if: 'with the pool of the source volume'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore <pool>/<id>', if: 'if its image is listed there'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls <pool>', if: 'otherwise, to look for it under another name'}
   seen: 'rpc error: code = NotFound desc = 0001-0009-rook-ceph-0000000000000002-1 image does not exist'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'desc = volume ID {volume} not found'
@@ -5718,10 +5943,10 @@ messages:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
   run:
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'
-  - '# if the image is listed there: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore {pool}/<id>'
-  - '# otherwise, to look for it under another name: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls {pool}'
-  - '# if it was renamed: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd rename {pool}/<present name> {pool}/<image>'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore {pool}/<id>', if: 'if the image is listed there'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls {pool}', if: 'otherwise, to look for it under another name'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd rename {pool}/<present name> {pool}/<image>', if: 'if it was renamed'}
   seen: 'rpc error: code = NotFound desc = volume ID 0001-0009-rook-ceph-0000000000000002-1 not found'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'has not snapshot feature(layering)'
@@ -5736,8 +5961,8 @@ messages:
   means: 'parameter encrypted of the StorageClass is {word}, and ceph-csi takes only true and false'
   cure: 'Recreate the StorageClass with encrypted: "true" or "false". Deleting a StorageClass touches no volume, and waiting claims are tried again by themselves.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with "true" or "false" for encrypted: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with "true" or "false" for encrypted'}
   seen: 'rpc error: code = InvalidArgument desc = strconv.ParseBool: parsing "yes": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/encryption.go
 - says: 'invalid value set in ''encrypted'': {word} (should be'
@@ -5745,8 +5970,8 @@ messages:
   means: 'parameter encrypted of the StorageClass is {word}, and ceph-csi takes only true and false'
   cure: 'Recreate the StorageClass with encrypted: "true" or "false". Deleting a StorageClass touches no volume, and waiting claims are tried again by themselves.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with "true" or "false" for encrypted: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with "true" or "false" for encrypted'}
   seen: 'failed to init KMS: invalid value set in ''encrypted'': yes (should be "true" or "false"): strconv.ParseBool: parsing "yes": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/crypto.go
 - says: 'failed to parse backingSnapshot: strconv.ParseBool: parsing "{word}"'
@@ -5754,8 +5979,8 @@ messages:
   means: 'backingSnapshot of the StorageClass is {word}, and ceph-csi takes only true and false'
   cure: 'Recreate the StorageClass with backingSnapshot: "true" or "false", or without it: claims that only read a snapshot then become views of it by themselves.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with "true" or "false" for backingSnapshot, or without it: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with "true" or "false" for backingSnapshot, or without it'}
   seen: 'rpc error: code = InvalidArgument desc = failed to parse backingSnapshot: strconv.ParseBool: parsing "yes": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/cephfs/store/volumeoptions.go
 - says: 'parameter ''{field}'' cannot be empty'
@@ -5763,8 +5988,8 @@ messages:
   means: 'parameter {field} stands in the StorageClass, or in the volume if it was made by hand, but is empty'
   cure: 'Recreate the StorageClass with a value for {field}, or without the line. In a PersistentVolume that was made by hand, it stands in spec.csi.volumeAttributes, and the volume must be made anew with reclaim policy Retain.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# unless the volume was made by hand, with a value for {field} or without it: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'unless the volume was made by hand, with a value for {field} or without it'}
   seen: 'rpc error: code = InvalidArgument desc = parameter ''pool'' cannot be empty'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/cephfs/store/volumeoptions.go
 - says: 'empty cluster ID to provision volume from'
@@ -5772,8 +5997,8 @@ messages:
   means: 'the StorageClass has no parameter clusterID, or an empty one'
   cure: 'Recreate the StorageClass with clusterID set to the namespace of the CephCluster. Deleting a StorageClass touches no volume, and waiting claims are tried again by themselves.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with clusterID set to {ns} in the parameters: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with clusterID set to {ns} in the parameters'}
   seen: 'rpc error: code = InvalidArgument desc = empty cluster ID to provision volume from'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'empty volume name prefix to provision volume from'
@@ -5781,8 +6006,8 @@ messages:
   means: 'volumeNamePrefix stands in the StorageClass, but is empty'
   cure: 'Recreate the StorageClass without volumeNamePrefix; images are then named csi-vol- and a number. Waiting claims are tried again by themselves.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# without volumeNamePrefix: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'without volumeNamePrefix'}
   seen: 'rpc error: code = InvalidArgument desc = empty volume name prefix to provision volume from'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'empty namespace name to provision volume from'
@@ -5790,8 +6015,8 @@ messages:
   means: 'radosNamespace stands in the StorageClass, but is empty'
   cure: 'Recreate the StorageClass without radosNamespace. A RADOS namespace is chosen by clusterID: take it from status.info.clusterID of the CephBlockPoolRadosNamespace.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# without radosNamespace: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'without radosNamespace'}
   seen: 'rpc error: code = InvalidArgument desc = empty namespace name to provision volume from'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'empty snapshot name prefix to provision snapshot from'
@@ -5799,8 +6024,8 @@ messages:
   means: 'snapshotNamePrefix stands in the VolumeSnapshotClass, but is empty'
   cure: 'Recreate the VolumeSnapshotClass without snapshotNamePrefix, and make the snapshot again. Snapshots that exist are not touched.'
   run:
-  - '# for the class of the snapshot: kubectl get volumesnapshotclass <class> -o yaml > snapshotclass.yaml'
-  - '# without snapshotNamePrefix: kubectl replace --force -f snapshotclass.yaml'
+  - {reads: 'kubectl get volumesnapshotclass <class> -o yaml > snapshotclass.yaml', if: 'for the class of the snapshot'}
+  - {changes: 'kubectl replace --force -f snapshotclass.yaml', if: 'without snapshotNamePrefix'}
   seen: 'rpc error: code = InvalidArgument desc = empty snapshot name prefix to provision snapshot from'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'empty pool name in which rbd image will be created'
@@ -5808,8 +6033,8 @@ messages:
   means: 'pool stands in the VolumeSnapshotClass, but is empty'
   cure: 'Recreate the VolumeSnapshotClass without pool, and make the snapshot again; it then lies in the pool of its volume. Snapshots that exist are not touched.'
   run:
-  - '# for the class of the snapshot: kubectl get volumesnapshotclass <class> -o yaml > snapshotclass.yaml'
-  - '# without pool: kubectl replace --force -f snapshotclass.yaml'
+  - {reads: 'kubectl get volumesnapshotclass <class> -o yaml > snapshotclass.yaml', if: 'for the class of the snapshot'}
+  - {changes: 'kubectl replace --force -f snapshotclass.yaml', if: 'without pool'}
   seen: 'rpc error: code = InvalidArgument desc = empty pool name in which rbd image will be created'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'desc = failed to parse {field} {word}: strconv.ParseUint'
@@ -5817,8 +6042,8 @@ messages:
   means: '{field} of the StorageClass is {word}, and must be a plain number without a unit'
   cure: 'Recreate the StorageClass with {field} as a number, sizes in bytes: for example "4194304" instead of 4M. Waiting claims are tried again by themselves.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with a plain number for {field}: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with a plain number for {field}'}
   seen: 'rpc error: code = InvalidArgument desc = failed to parse objectSize 4M: strconv.ParseUint: parsing "4M": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
 - says: 'missing required parameter imageFeatures'
@@ -5826,8 +6051,8 @@ messages:
   means: 'this old release of ceph-csi wants imageFeatures to be named, and the StorageClass, or the volume if it was made by hand, does not name them'
   cure: 'Recreate the StorageClass with imageFeatures: layering. In a PersistentVolume that was made by hand, add it to spec.csi.volumeAttributes. Rook 1.9 and later (ceph-csi 3.6) no longer need it.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# unless the volume was made by hand, with layering as imageFeatures: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'unless the volume was made by hand, with layering as imageFeatures'}
   seen: 'rpc error: code = InvalidArgument desc = missing required parameter imageFeatures'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.5/internal/rbd/controllerserver.go
 - says: 'size mismatches, requested volume size {size} and source {kind} size {wanted}'
@@ -5847,8 +6072,8 @@ messages:
   means: 'a claim that only reads a CephFS snapshot becomes a view of it, and ceph-csi before 3.10 refuses that if the StorageClass has the parameter pool'
   cure: 'Upgrade Rook to 1.13 or later. Until then, make a second StorageClass without pool for such claims, or one with backingSnapshot: "false", which makes full copies.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# until the upgrade, with another name and without pool in the file: kubectl create -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl create -f {storageclass}.yaml', if: 'until the upgrade, with another name and without pool in the file'}
   seen: 'rpc error: code = InvalidArgument desc = cannot set pool for snapshot-backed volume'
   source: https://github.com/ceph/ceph-csi/issues/3820
 - says: 'cloning snapshot-backed volumes is currently not supported'
@@ -5862,8 +6087,8 @@ messages:
   means: 'the volume or snapshot lies in pool {pool}, which topologyConstrainedPools of the StorageClass does not name'
   cure: 'Recreate the StorageClass with an entry for {pool} in topologyConstrainedPools, or restore with a StorageClass that has one. Waiting claims are tried again by themselves.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with an entry for {pool} in topologyConstrainedPools: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with an entry for {pool} in topologyConstrainedPools'}
   seen: 'rpc error: code = Internal desc = none of the configured topology pools (&[{PoolName:zone-a}]) matched passed in pool name (zone-b)'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/topology.go
 - says: 'failed to parse JSON encoded topology constrained pools parameter'
@@ -5871,8 +6096,8 @@ messages:
   means: 'topologyConstrainedPools of the StorageClass is no valid JSON list, mostly for a missing comma, quote or bracket'
   cure: 'Correct the list and recreate the StorageClass with it. Deleting a StorageClass touches no volume, and waiting claims are tried again by themselves.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with valid JSON in topologyConstrainedPools: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with valid JSON in topologyConstrainedPools'}
   seen: 'failed to parse JSON encoded topology constrained pools parameter ([ {"poolName":"zone-a" ]): invalid character'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/topology.go
 - says: 'duplicate label "{label}" found in domain labels'
@@ -5881,8 +6106,8 @@ messages:
   cure: 'Name {label} only once in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS). The pods then start by themselves.'
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
-  - '# up to Rook 1.19, for CSI_TOPOLOGY_DOMAIN_LABELS: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# from Rook 1.20, for nodePlugin.topology.domainLabels: kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>'
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_TOPOLOGY_DOMAIN_LABELS'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20, for nodePlugin.topology.domainLabels'}
   seen: 'duplicate label "topology.kubernetes.io/zone" found in domain labels'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/topology.go
 - says: 'failed to parse KMS configuration:'
@@ -5890,29 +6115,32 @@ messages:
   means: 'the list of key stores for encrypted volumes is no valid JSON, mostly for a comma or quote too much or too few'
   cure: 'Correct config.json in the ConfigMap rook-ceph-csi-kms-config (without Rook: ceph-csi-encryption-kms-config). The pods read it anew after a minute, and waiting volumes are tried again by themselves.'
   run:
-  - 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'
-  - '# instead, without Rook: kubectl -n {operator_ns} edit configmap ceph-csi-encryption-kms-config'
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-encryption-kms-config', if: 'instead, without Rook'}
   seen: 'invalid encryption kms configuration: failed to parse KMS configuration: invalid character ''}'' looking for beginning of object key string'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms.go
 - says: 'failed to get KMS provider, missing'
   lasts: true
   means: 'the key store that encryptionKMSID names has no line encryptionKMSType, so ceph-csi does not know of what kind it is'
   cure: 'Add encryptionKMSType to its entry in the ConfigMap rook-ceph-csi-kms-config, for example vault, vaulttokens or metadata. For volumes that exist it must be the kind that they were made with.'
-  run: ['kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config']
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'failed to get KMS provider, missingconfiguration option "encryptionKMSType" or "KMS_PROVIDER"'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms.go
 - says: 'failed to convert KMS configuration section: {id}'
   lasts: true
   means: 'the entry {id} in the list of key stores is plain text, and must be an object with settings'
   cure: 'Write the entry {id} in the ConfigMap rook-ceph-csi-kms-config as a JSON object with encryptionKMSType and the settings of that kind.'
-  run: ['kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config']
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'invalid encryption kms configuration: failed to convert KMS configuration section: vault-test'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms.go
 - says: 'could not convert contents of "{id}" to'
   lasts: true
   means: 'the key {id} of the ConfigMap with the key stores does not hold valid JSON'
   cure: 'Put all key stores into one key config.json of the ConfigMap rook-ceph-csi-kms-config, as the documentation of Rook has it, or correct the JSON under {id}.'
-  run: ['kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config']
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'could not convert contents of "vault-test" to s config section'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms.go
 - says: 'configuration option not set: {option}'
@@ -5921,29 +6149,32 @@ messages:
   means: 'the key store for encrypted volumes lacks the setting {option}'
   cure: 'Add {option} to its entry in the ConfigMap rook-ceph-csi-kms-config; a login, such as an access key or a certificate, belongs into the secret that the entry names. Waiting volumes are tried again by themselves.'
   run:
-  - '# for a setting: kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'
-  - '# for a login, in the secret that the entry names: kubectl -n {operator_ns} patch secret <name> --type merge -p ''{"stringData":{"{option}":"<value>"}}'''
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'for a setting'}
+  - {changes: 'kubectl -n {operator_ns} patch secret <name> --type merge -p ''{"stringData":{"{option}":"<value>"}}''', if: 'for a login, in the secret that the entry names'}
   seen: 'invalid encryption kms configuration: configuration option not set: vaultAddress'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault.go
 - says: 'configuration option not set: CLIENT_CERT'
   lasts: true
   means: 'the secret with the login for the key store has no CLIENT_CERT, or for KMIP no CLIENT_KEY, which ceph-csi reports by the same name'
   cure: 'Add what is missing to the secret ceph-csi-kmip-credentials or ceph-csi-azure-credentials in the namespace of the CSI pods, or to the one that the entry in rook-ceph-csi-kms-config names. Waiting volumes are tried again by themselves.'
-  run: ['# to add CLIENT_CERT or CLIENT_KEY: kubectl -n {operator_ns} edit secret <name>']
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit secret <name>', if: 'to add CLIENT_CERT or CLIENT_KEY'}
   seen: 'invalid encryption kms configuration: configuration option not set: CLIENT_CERT'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kmip.go
 - says: 'configuration option not valid: expected string for "{option}"'
   lasts: true
   means: '{option} of the key store for encrypted volumes stands without quotes, and ceph-csi takes only text there'
   cure: 'Put the value of {option} in the ConfigMap rook-ceph-csi-kms-config into quotes, "true" instead of true. Waiting volumes are tried again by themselves.'
-  run: ['kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config']
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'configuration option not valid: expected string for "vaultCAVerify", but got bool'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault.go
 - says: 'configuration option not valid: expected float64 for "{option}"'
   lasts: true
   means: '{option} of the key store for encrypted volumes stands in quotes, and must be a number'
   cure: 'Take the quotes away from {option} in the ConfigMap rook-ceph-csi-kms-config. Waiting volumes are tried again by themselves.'
-  run: ['kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config']
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'configuration option not valid: expected float64 for "READ_TIMEOUT", but got string'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms_util.go
 - says: 'failed to parse ''vaultCAVerify'''
@@ -5951,8 +6182,8 @@ messages:
   means: 'vaultCAVerify of the key store for encrypted volumes is neither "true" nor "false"'
   cure: 'Set vaultCAVerify to "true" or "false" in the ConfigMap rook-ceph-csi-kms-config, or in the ConfigMap ceph-csi-kms-config of the namespace that has its own. With "false" the certificate of Vault is not checked.'
   run:
-  - 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'
-  - '# if the namespace of the claim has its own: kubectl -n {claim_ns} edit configmap ceph-csi-kms-config'
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
+  - {changes: 'kubectl -n {claim_ns} edit configmap ceph-csi-kms-config', if: 'if the namespace of the claim has its own'}
   seen: 'failed to parse ''vaultCAVerify'': strconv.ParseBool: parsing "yes": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault.go
 - says: 'missing "encryptionPassphrase" in storageclass secret'
@@ -5960,50 +6191,56 @@ messages:
   means: 'the keys of these volumes are locked with a passphrase from the CSI secret, and that secret has none'
   cure: 'Name a secret of your own under secretName in the entry of rook-ceph-csi-kms-config, with encryptionPassphrase in it, or add encryptionPassphrase to the secret that the StorageClass names. For volumes that exist it must be the very passphrase that they were made with.'
   run:
-  - '# to name a secret of your own under secretName: kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'
-  - '# for that secret or that of the StorageClass, with the very passphrase of the volumes that exist: kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}'''
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'to name a secret of your own under secretName'}
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'for that secret or that of the StorageClass, with the very passphrase of the volumes that exist'}
   seen: 'invalid encryption kms configuration: missing "encryptionPassphrase" in storageclass secret'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/secretskms.go
 - says: 'encryption kms configuration: {...}failed to get Secret {where}/{secret}: secrets'
   lasts: true
   means: 'the key store of encrypted volumes takes its passphrase or login from secret {secret} in namespace {where}, which does not exist'
   cure: 'Create secret {secret} in namespace {where}; waiting volumes are then tried again by themselves. If volumes were made with it before, bring the old one back from a backup: a new passphrase opens none of them.'
-  run: ['# for a passphrase, with the old one if volumes were made with it: kubectl -n {where} create secret generic {secret} --from-literal=encryptionPassphrase=<passphrase>']
+  run:
+  - {changes: 'kubectl -n {where} create secret generic {secret} --from-literal=encryptionPassphrase=<passphrase>', if: 'for a passphrase, with the old one if volumes were made with it'}
   seen: 'invalid encryption kms configuration: failed to get Secret default/storage-encryption-secret: secrets "storage-encryption-secret" not found'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/secretskms.go
 - says: 'failed to get CA certificate from secret {secret}: secrets'
   lasts: true
   means: 'vaultCAFromSecret names secret {secret} with the certificate authority of Vault, which exists neither in the namespace of the claim nor in that of the CSI pods'
   cure: 'Create secret {secret} in the namespace of the CSI pods, with the certificate in PEM form under the key cert. Waiting volumes are tried again by themselves.'
-  run: ['# with the certificate authority of Vault: kubectl -n {operator_ns} create secret generic {secret} --from-file=cert=<pem file>']
+  run:
+  - {changes: 'kubectl -n {operator_ns} create secret generic {secret} --from-file=cert=<pem file>', if: 'with the certificate authority of Vault'}
   seen: 'failed to initialize Vault certificates: failed to get CA certificate from secret vault-ca: secrets "vault-ca" not found'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault_tokens.go
 - says: 'failed to get CA certificate from secret {secret}: failed to parse certificates'
   lasts: true
   means: 'secret {secret} with the certificate authority of Vault has no key cert'
   cure: 'Put the certificate in PEM form under the key cert of secret {secret}, in the namespace of the claim if it has one of that name, else in that of the CSI pods.'
-  run: ['# in the namespace of the claim if it has this secret, else in {operator_ns}: kubectl -n <namespace> patch secret {secret} -p "{\"data\":{\"cert\":\"$(base64 -w0 <pem file>)\"}}"']
+  run:
+  - {changes: 'kubectl -n <namespace> patch secret {secret} -p "{\"data\":{\"cert\":\"$(base64 -w0 <pem file>)\"}}"', if: 'in the namespace of the claim if it has this secret, else in {operator_ns}'}
   seen: 'failed to initialize Vault certificates: failed to get CA certificate from secret vault-ca: failed to parse certificates'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault_tokens.go
 - says: 'failed to get client certificate from secret {secret}: failed to parse certificates'
   lasts: true
   means: 'the secret that vaultClientCertFromSecret names for the login at Vault has no key cert'
   cure: 'Put the client certificate in PEM form under the key cert of the secret that vaultClientCertFromSecret names, and its private key under the key "key" of the one that vaultClientCertKeyFromSecret names. The message itself may name the wrong secret: {secret}.'
-  run: ['# for the secret in vaultClientCertFromSecret: kubectl -n <namespace> patch secret <name> -p "{\"data\":{\"cert\":\"$(base64 -w0 <pem file>)\"}}"']
+  run:
+  - {changes: 'kubectl -n <namespace> patch secret <name> -p "{\"data\":{\"cert\":\"$(base64 -w0 <pem file>)\"}}"', if: 'for the secret in vaultClientCertFromSecret'}
   seen: 'failed to initialize Vault certificates: failed to get client certificate from secret vault-ca: failed to parse certificates'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault_tokens.go
 - says: 'failed to get client certificate key from secret {secret}: failed to parse certificates'
   lasts: true
   means: 'the secret that vaultClientCertKeyFromSecret names for the login at Vault has no key named "key"'
   cure: 'Put the private key of the client certificate in PEM form under the key "key" of the secret that vaultClientCertKeyFromSecret names. The message itself may name the wrong secret: {secret}.'
-  run: ['# for the secret in vaultClientCertKeyFromSecret: kubectl -n <namespace> patch secret <name> -p "{\"data\":{\"key\":\"$(base64 -w0 <pem file>)\"}}"']
+  run:
+  - {changes: 'kubectl -n <namespace> patch secret <name> -p "{\"data\":{\"key\":\"$(base64 -w0 <pem file>)\"}}"', if: 'for the secret in vaultClientCertKeyFromSecret'}
   seen: 'failed to initialize Vault certificates: failed to get client certificate key from secret vault-ca: failed to parse certificates'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault_tokens.go
 - says: 'failed to get ServiceAccount {where}/{account}: serviceaccounts'
   lasts: true
   means: 'ceph-csi logs in at Vault as the ServiceAccount {account} of the namespace of the claim, and {where} has none of that name'
   cure: 'Create ServiceAccount {account} in namespace {where}, and allow it in the Vault role for the CSI driver. Waiting volumes are tried again by themselves.'
-  run: ['kubectl -n {where} create serviceaccount {account}']
+  run:
+  - {changes: 'kubectl -n {where} create serviceaccount {account}'}
   seen: 'failed setting up token for default/ceph-csi-vault-sa: failed to get ServiceAccount default/ceph-csi-vault-sa: serviceaccounts "ceph-csi-vault-sa" not found'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault_sa.go
 - says: 'KMS does not support access to user provided secret'
@@ -6014,15 +6251,17 @@ messages:
   - 'StorageClass/{storageclass} parameters.encryptionType'
   - 'StorageClass/{storageclass} parameters.encryptionKMSID'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with block as encryptionType (RBD), or another encryptionKMSID (CephFS): kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with block as encryptionType (RBD), or another encryptionKMSID (CephFS)'}
   seen: 'invalid encryption kms configuration: KMS does not support access to user provided secret'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms.go
 - says: 'failed to decrypt DEK: {...}KMSInvalidStateException'
   lasts: true
   means: 'the key in Amazon KMS that opens these volumes is marked for deletion or otherwise out of use'
   cure: 'Cancel its deletion at once ("aws kms cancel-key-deletion", then "aws kms enable-key"): when the key is gone, all data of these volumes is lost. Pods then mount them again by themselves.'
-  run: ['# at once: aws kms cancel-key-deletion --key-id <key>', '# then: aws kms enable-key --key-id <key>']
+  run:
+  - {changes: 'aws kms cancel-key-deletion --key-id <key>', if: 'at once'}
+  - {changes: 'aws kms enable-key --key-id <key>', if: 'then'}
   seen: 'failed to decrypt DEK: KMSInvalidStateException: arn:aws:kms:eu-west-1:111122223333:key/1 is pending deletion.'
   source: https://docs.aws.amazon.com/goto/WebAPI/kms-2014-11-01/CancelKeyDeletion
 - says: 'failed to assume role with web identity token: {...}AccessDenied'
@@ -6036,15 +6275,16 @@ messages:
   means: 'a job is to change the key of a volume that is encrypted file by file or not at all, and only volumes with encryptionType block can do that'
   cure: 'Remove the annotation keyrotation.csiaddons.openshift.io/schedule from such claims, their namespace or StorageClass, so that no more jobs fail. The volume is well.'
   run:
-  - '# if the claim has the annotation: kubectl -n {claim_ns} annotate pvc {claim} keyrotation.csiaddons.openshift.io/schedule-'
-  - '# if its namespace has it, and no other claim there needs it: kubectl annotate namespace {claim_ns} keyrotation.csiaddons.openshift.io/schedule-'
-  - '# if its StorageClass has it: kubectl annotate storageclass {storageclass} keyrotation.csiaddons.openshift.io/schedule-'
+  - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} keyrotation.csiaddons.openshift.io/schedule-', if: 'if the claim has the annotation'}
+  - {changes: 'kubectl annotate namespace {claim_ns} keyrotation.csiaddons.openshift.io/schedule-', if: 'if its namespace has it, and no other claim there needs it'}
+  - {changes: 'kubectl annotate storageclass {storageclass} keyrotation.csiaddons.openshift.io/schedule-', if: 'if its StorageClass has it'}
   seen: 'rpc error: code = Internal desc = key rotation unsupported for non block encrypted device'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/encryption.go
 - says: 'failed to get the device path for "{image}": %!w(<nil>)'
   means: 'the key of an encrypted volume can only be changed on a node where it is mapped, and image {image} is not mapped there now'
   cure: 'Nothing is broken: the next job changes the key when a pod uses the volume. If one does, look whether it runs on the node of the message, and delete it once so that the volume is mapped anew.'
-  run: ['# if a pod on that node uses the volume: kubectl -n {claim_ns} delete pod <pod>']
+  run:
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'if a pod on that node uses the volume'}
   seen: 'rpc error: code = Internal desc = failed to get the device path for "replicapool/csi-vol-1": %!w(<nil>)'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/encryption.go
 - says: 'failed to stash JSON image metadata for image ({image}) at path ({path}): {...}no space left on device'
@@ -6052,8 +6292,8 @@ messages:
   means: 'the disk of this node that holds /var/lib/kubelet is full, so no volume can be mounted there'
   cure: 'Free space on that disk: remove unused container images ("crictl rmi --prune") and old logs, or enlarge it. Volumes are then mounted by themselves; nothing in Ceph is affected.'
   run:
-  - '# if the node can pull its images again: crictl rmi --prune  # on {node}'
-  - 'df -h /var/lib/kubelet  # on {node}'
+  - {changes: 'crictl rmi --prune', on: '{node}', if: 'if the node can pull its images again'}
+  - {reads: 'df -h /var/lib/kubelet', on: '{node}'}
   seen: 'failed to stash JSON image metadata for image (replicapool/csi-vol-1) at path (/var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount/image-meta.json): open image-meta.json: no space left on device'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/rbd_util.go
 - says: 'failed to stash JSON image metadata for image ({image}) at path ({path}): {...}read-only file system'
@@ -6061,8 +6301,8 @@ messages:
   means: 'the disk of this node that holds /var/lib/kubelet has become read-only, mostly after an error of the disk'
   cure: 'Look in the kernel log of the node for errors of that disk, move its pods away (kubectl drain), and check its file system or replace the disk. Volumes in Ceph are not affected.'
   run:
-  - '# before the disk is checked or replaced: kubectl drain {node} --ignore-daemonsets'
-  - 'dmesg -T | grep -i -e error -e remount  # on {node}'
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'before the disk is checked or replaced'}
+  - {reads: 'dmesg -T | grep -i -e error -e remount', on: '{node}'}
   seen: 'failed to stash JSON image metadata for image (replicapool/csi-vol-1) at path (/var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount/image-meta.json): open image-meta.json: read-only file system'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/rbd_util.go
 - says: 'failed to unmarshall stashed JSON image metadata from path ({path}):'
@@ -6070,21 +6310,23 @@ messages:
   means: 'the file {path}, in which the node keeps how a volume is mapped, was cut off by a crash or a full disk, so the volume can be neither released nor enlarged there'
   cure: 'Make sure that no pod on this node uses the volume, and unmap its image in the node plugin pod ("rbd device list", then "rbd device unmap"). Then delete {path} on the node; the kubelet releases the volume by itself. The data in Ceph is not touched.'
   run:
-  - '# when no pod on {node} uses the volume: kubectl -n {operator_ns} exec <node plugin pod> -c csi-rbdplugin -- rbd device list'
-  - '# for the device of its image: kubectl -n {operator_ns} exec <node plugin pod> -c csi-rbdplugin -- rbd device unmap <device>'
-  - '# when it is unmapped: rm {path}  # on {node}'
+  - {reads: 'kubectl -n {operator_ns} exec <node plugin pod> -c csi-rbdplugin -- rbd device list', if: 'when no pod on {node} uses the volume'}
+  - {disrupts: 'kubectl -n {operator_ns} exec <node plugin pod> -c csi-rbdplugin -- rbd device unmap <device>', if: 'for the device of its image'}
+  - {changes: 'rm {path}', on: '{node}', if: 'when it is unmapped'}
   seen: 'failed to unmarshall stashed JSON image metadata from path (/var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount/image-meta.json): unexpected end of JSON input'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/rbd_util.go
 - says: 'desc = Failed as missing stash (internal open {path}: no such file'
   means: 'the node does not find the file in which it keeps how this volume is mapped, so it cannot enlarge the file system'
   cure: 'The image in Ceph has its new size already. Delete the pod that uses the volume, so that it is mounted anew; its file system is then enlarged by itself.'
-  run: ['# for the pod that uses the volume: kubectl -n {claim_ns} delete pod <pod>']
+  run:
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'for the pod that uses the volume'}
   seen: 'rpc error: code = Internal desc = Failed as missing stash (internal open /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount/image-meta.json: no such file or directory)'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/errors.go
 - says: 'failed to get device for stagingtarget path {path}'
   means: 'the volume is mounted on this node, but its image is no longer in the list of mapped devices there, so the file system cannot be enlarged'
   cure: 'The image in Ceph has its new size already. Delete the pod that uses the volume, so that it is mapped anew; its file system is then enlarged by itself.'
-  run: ['# for the pod that uses the volume: kubectl -n {claim_ns} delete pod <pod>']
+  run:
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'for the pod that uses the volume'}
   seen: 'rpc error: code = Internal desc = failed to get device for stagingtarget path /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/nodeserver.go
 - says: 'failed to read config file "{file}": rados: ret=-22'
@@ -6092,9 +6334,9 @@ messages:
   means: 'the ceph.conf that the CSI pods are given has an error in it, so they reach no Ceph cluster'
   cure: 'Correct the ConfigMap csi-ceph-conf-override (without Rook: ceph-config), or delete it to have the default again. Then restart the Rook operator, which gives the CSI pods the new file.'
   run:
-  - 'kubectl -n {operator_ns} edit configmap csi-ceph-conf-override'
-  - '# when it is corrected: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
-  - '# instead, without Rook: kubectl -n {operator_ns} edit configmap ceph-config'
+  - {changes: 'kubectl -n {operator_ns} edit configmap csi-ceph-conf-override'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when it is corrected'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-config', if: 'instead, without Rook'}
   seen: 'failed to read config file "/etc/ceph/ceph.conf": rados: ret=-22, Invalid argument'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/conn_pool.go
 - says: 'error creating a temporary keyfile{...}/tmp/csi/keys/{file}: no such file'
@@ -6102,35 +6344,40 @@ messages:
   means: 'the CSI pods lack the folder /tmp/csi/keys, since their manifests are older than the ceph-csi image'
   cure: 'Take the image that belongs to this release: with Rook, remove ROOK_CSI_CEPH_IMAGE or upgrade Rook. Without Rook, apply the manifests of the release of the image, which have an emptyDir at /tmp/csi/keys.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
-  run: ['# with Rook: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'with Rook'}
   seen: 'rpc error: code = InvalidArgument desc = error creating a temporary keyfile (open /tmp/csi/keys/keyfile-853935555: no such file or directory)'
   source: https://github.com/rook/rook/issues/3531
 - says: 'rbdhardmaxclonedepth flag value should be between 1 and 14'
   lasts: true
   means: 'hardMaxCloneDepth of the chart ceph-csi-rbd is 0 or above 14, so the provisioner does not start'
   cure: 'Set provisioner.hardMaxCloneDepth to a number from 1 to 14; the default is 8. The pods then start by themselves.'
-  run: ['# with the version of the chart that is installed: helm -n {object_ns} upgrade <release> ceph-csi-rbd --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.hardMaxCloneDepth=8']
+  run:
+  - {disrupts: 'helm -n {object_ns} upgrade <release> ceph-csi-rbd --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.hardMaxCloneDepth=8', if: 'with the version of the chart that is installed'}
   seen: 'rbdhardmaxclonedepth flag value should be between 1 and 14'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/cmd/cephcsi.go
 - says: 'rbdsoftmaxclonedepth flag value should not be greater than rbdhardmaxclonedepth'
   lasts: true
   means: 'softMaxCloneDepth of the chart ceph-csi-rbd is above hardMaxCloneDepth, so the provisioner does not start'
   cure: 'Set provisioner.softMaxCloneDepth to a number that is not above provisioner.hardMaxCloneDepth; the defaults are 4 and 8. The pods then start by themselves.'
-  run: ['# with the version of the chart that is installed: helm -n {object_ns} upgrade <release> ceph-csi-rbd --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.softMaxCloneDepth=4 --set provisioner.hardMaxCloneDepth=8']
+  run:
+  - {disrupts: 'helm -n {object_ns} upgrade <release> ceph-csi-rbd --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.softMaxCloneDepth=4 --set provisioner.hardMaxCloneDepth=8', if: 'with the version of the chart that is installed'}
   seen: 'rbdsoftmaxclonedepth flag value should not be greater than rbdhardmaxclonedepth'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/cmd/cephcsi.go
 - says: 'maxsnapshotsonimage flag value should be between 1 and 500'
   lasts: true
   means: 'maxSnapshotsOnImage of the chart ceph-csi-rbd is 0 or above 500, so the provisioner does not start'
   cure: 'Set provisioner.maxSnapshotsOnImage to a number from 1 to 500; the default is 450. The pods then start by themselves.'
-  run: ['# with the version of the chart that is installed: helm -n {object_ns} upgrade <release> ceph-csi-rbd --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.maxSnapshotsOnImage=450']
+  run:
+  - {disrupts: 'helm -n {object_ns} upgrade <release> ceph-csi-rbd --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.maxSnapshotsOnImage=450', if: 'with the version of the chart that is installed'}
   seen: 'maxsnapshotsonimage flag value should be between 1 and 500'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/cmd/cephcsi.go
 - says: 'minsnapshotsonimage flag value should be less than maxsnapshotsonimage'
   lasts: true
   means: 'minSnapshotsOnImage of the chart ceph-csi-rbd is above maxSnapshotsOnImage, so the provisioner does not start'
   cure: 'Set provisioner.minSnapshotsOnImage to a number below provisioner.maxSnapshotsOnImage; the defaults are 250 and 450. The pods then start by themselves.'
-  run: ['# with the version of the chart that is installed: helm -n {object_ns} upgrade <release> ceph-csi-rbd --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.minSnapshotsOnImage=250 --set provisioner.maxSnapshotsOnImage=450']
+  run:
+  - {disrupts: 'helm -n {object_ns} upgrade <release> ceph-csi-rbd --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.minSnapshotsOnImage=250 --set provisioner.maxSnapshotsOnImage=450', if: 'with the version of the chart that is installed'}
   seen: 'minsnapshotsonimage flag value should be less than maxsnapshotsonimage'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/cmd/cephcsi.go
 - says: 'failed to enable mirroring on "{pool}/{image}" with error: rbd: ret=-22'
@@ -6139,9 +6386,9 @@ messages:
   cure: 'Set spec.mirroring.enabled: true and mode: image in CephBlockPool {pool}; a RADOS namespace needs the same in its CephBlockPoolRadosNamespace. If they are set, add flattenMode: force to the VolumeReplicationClass (Rook 1.15 and later), which first makes the copy independent of its source.'
   look: ['CephBlockPool/{pool} spec.mirroring']
   run:
-  - '# if they are not set: kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}'''
-  - '# if they are: kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml'
-  - '# then, with force as flattenMode in its parameters: kubectl replace --force -f replicationclass.yaml'
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}''', if: 'if they are not set'}
+  - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'if they are'}
+  - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'then, with force as flattenMode in its parameters'}
   seen: 'rpc error: code = Internal desc = failed to enable mirroring on "replicapool/csi-vol-1" with error: rbd: ret=-22, Invalid argument'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
 - says: 'failed to enable mirroring on "{pool}/{image}" with error: rbd: ret=-22'
@@ -6149,7 +6396,8 @@ messages:
   lasts: true
   means: 'mirroring is not switched on for pool {pool}, which holds this volume'
   cure: 'Set spec.mirroring.enabled: true and mode: image in CephBlockPool {pool}. The VolumeReplication is then tried again by itself.'
-  run: ['kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}''']
+  run:
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}'''}
   seen: 'rpc error: code = Internal desc = failed to enable mirroring on "replicapool/csi-vol-1" with error: rbd: ret=-22, Invalid argument'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
 - says: 'failed to enable mirroring on "{pool}/{image}" with error: rbd: ret=-22'
@@ -6157,14 +6405,16 @@ messages:
   lasts: true
   means: 'pool {pool} mirrors all its images with journaling by itself (mode pool), and then no single ones can be switched on'
   cure: 'Set spec.mirroring.mode of CephBlockPool {pool} to image on both clusters, which VolumeReplications need. Every volume that is to be mirrored then needs its own VolumeReplication.'
-  run: ['# on both clusters, as new images are then no longer mirrored by themselves: kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"mode":"image"}}}''']
+  run:
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"mode":"image"}}}''', if: 'on both clusters, as new images are then no longer mirrored by themselves'}
   seen: 'rpc error: code = Internal desc = failed to enable mirroring on "replicapool/csi-vol-1" with error: rbd: ret=-22, Invalid argument'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
 - says: 'failed to disable mirroring on "{image}" with error: rbd: ret=-16'
   lasts: true
   means: 'volumes that were copied from this one are still mirrored, and they need it as long as they are'
   cure: 'Delete the VolumeReplications of the copies first; this one then goes by itself.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd children {image}']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd children {image}'}
   seen: 'rpc error: code = Internal desc = failed to disable image mirroring: failed to disable mirroring on "replicapool/csi-vol-1" with error: rbd: ret=-16, Device or resource busy'
   source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
 - says: 'flattenMode"="{word}" is not supported'
@@ -6172,8 +6422,8 @@ messages:
   means: 'flattenMode of the VolumeReplicationClass is {word}, and ceph-csi takes only never and force'
   cure: 'Recreate the VolumeReplicationClass with flattenMode: force, or without it. VolumeReplications that wait are tried again by themselves.'
   run:
-  - '# for the class of the VolumeReplication: kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml'
-  - '# with force as flattenMode, or without it: kubectl replace --force -f replicationclass.yaml'
+  - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
+  - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'with force as flattenMode, or without it'}
   seen: 'rpc error: code = InvalidArgument desc = "flattenMode"="yes" is not supported'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/csi-addons/rbd/replication.go
 - says: 'mirroringMode {word} not supported'
@@ -6181,8 +6431,8 @@ messages:
   means: 'mirroringMode of the VolumeReplicationClass is {word}, and ceph-csi takes only snapshot and journal'
   cure: 'Recreate the VolumeReplicationClass with mirroringMode: snapshot. VolumeReplications that wait are tried again by themselves.'
   run:
-  - '# for the class of the VolumeReplication: kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml'
-  - '# with snapshot as mirroringMode: kubectl replace --force -f replicationclass.yaml'
+  - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
+  - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'with snapshot as mirroringMode'}
   seen: 'rpc error: code = InvalidArgument desc = mirroringMode image not supported'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/csi-addons/rbd/replication.go
 - says: 'scheduling interval cannot be empty'
@@ -6190,42 +6440,47 @@ messages:
   means: 'schedulingInterval stands in the VolumeReplicationClass, but is empty'
   cure: 'Recreate the VolumeReplicationClass with a schedulingInterval such as 5m, 1h or 1d, or without it.'
   run:
-  - '# for the class of the VolumeReplication: kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml'
-  - '# with a schedulingInterval such as 5m, or without it: kubectl replace --force -f replicationclass.yaml'
+  - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
+  - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'with a schedulingInterval such as 5m, or without it'}
   seen: 'rpc error: code = InvalidArgument desc = scheduling interval cannot be empty'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/csi-addons/rbd/replication.go
 - says: 'mirroring is not enabled on {volume}, image is in disabled Mode'
   lasts: true
   means: 'this volume is not mirrored yet, and so can be neither promoted nor demoted'
   cure: 'Set replicationState: primary in the VolumeReplication on the cluster that holds the data; this starts the mirroring. Only then can it become secondary.'
-  run: ['# on the cluster that holds the data: kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''', if: 'on the cluster that holds the data'}
   seen: 'rpc error: code = InvalidArgument desc = mirroring is not enabled on 0001-0009-rook-ceph-0000000000000002-1, image is in disabled Mode'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/csi-addons/rbd/replication.go
 - says: 'secondary image status is up=true and state=error'
   lasts: true
   means: 'the copy of the volume on this side cannot follow its primary, mostly since both sides were written to (split-brain), so its replication cannot be switched off'
   cure: 'See in "rbd mirror image status" what the error is, and make sure that the other side has the data you need. Then set replicationState: resync in the VolumeReplication here, which makes this copy anew; what was written only here is lost by that.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
   seen: 'rpc error: code = InvalidArgument desc = invalid arguments provided: secondary image status is up=true and state=error'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/replication.go
 - says: 'secondary image status is up=true and state=syncing'
   means: 'the copy of the volume on this side is still being filled, so its replication cannot be switched off yet'
   cure: 'Wait until it says replaying; the VolumeReplication then goes on by itself. "rbd mirror pool status" shows how far it is.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
   seen: 'rpc error: code = InvalidArgument desc = invalid arguments provided: secondary image status is up=true and state=syncing'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/replication.go
 - says: 'secondary image status is up=true and state=unknown'
   lasts: true
   means: 'the volume is secondary on both sides, so no one leads and its replication cannot be switched off'
   cure: 'Set replicationState: primary in the VolumeReplication of the side that has the newest data, and leave the other one secondary. This one then goes on by itself.'
-  run: ['# only on the side that has the newest data: kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''', if: 'only on the side that has the newest data'}
   seen: 'rpc error: code = InvalidArgument desc = invalid arguments provided: secondary image status is up=true and state=unknown'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/replication.go
 - says: 'Force resync to recover volume'
   lasts: true
   means: 'both sides of this mirrored volume were written to (split-brain) or the copy is in error, and it does not catch up by itself'
   cure: 'Make sure that the other side has the data you need, and copy away what exists only here. Then set replicationState: resync in the VolumeReplication on this side, which makes the copy anew.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
   seen: 'rpc error: code = FailedPrecondition desc = system is not in a state required for the operation''s execution: image is in "error" state, description (split-brain). Force resync to recover volume'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.9/internal/rbd/replication.go
 - says: 'not resyncing. Local status: daemon up=false'
@@ -6239,7 +6494,8 @@ messages:
   lasts: true
   means: 'some of the volumes that are to be handled together are in an RBD group already, and the others are not or are in another one'
   cure: 'Give labels to the claims so that the selector of the VolumeGroupSnapshot or VolumeGroupReplication fits exactly those of one group, or delete the VolumeGroupReplication that holds some of them.'
-  run: ['# for each claim that is to leave the selection: kubectl -n {object_ns} label pvc <claim> <label>-']
+  run:
+  - {changes: 'kubectl -n {object_ns} label pvc <claim> <label>-', if: 'for each claim that is to leave the selection'}
   seen: 'rpc error: code = Internal desc = not all volumes belong to the same group'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/group_controllerserver.go
 - says: 'required ''pool'' option missing in volume group parameters'
@@ -6247,8 +6503,8 @@ messages:
   means: 'the class of the volume group has no parameter pool, in which Ceph keeps the group'
   cure: 'Recreate the VolumeGroupSnapshotClass or VolumeGroupReplicationClass with pool set to the pool of the volumes. Groups that exist are not touched.'
   run:
-  - '# for the class of the group (volumegroupsnapshotclass or volumegroupreplicationclass): kubectl get <kind> <class> -o yaml > groupclass.yaml'
-  - '# with the pool of the volumes in the parameters: kubectl replace --force -f groupclass.yaml'
+  - {reads: 'kubectl get <kind> <class> -o yaml > groupclass.yaml', if: 'for the class of the group (volumegroupsnapshotclass or volumegroupreplicationclass)'}
+  - {changes: 'kubectl replace --force -f groupclass.yaml', if: 'with the pool of the volumes in the parameters'}
   seen: 'rpc error: code = Internal desc = failed to create volume group "groupsnapshot-1-vg": required ''pool'' option missing in volume group parameters'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/manager.go
 - says: 'no snapshot with backingSnapshotID {snapshot} found in {path}'
@@ -6256,7 +6512,8 @@ messages:
   means: 'the volume was made by hand to show a CephFS snapshot, and its folder has no snapshot with {snapshot} in the name'
   cure: 'List the snapshots with "ceph fs subvolume snapshot ls", and make the PersistentVolume again with one of them in spec.csi.volumeAttributes.backingSnapshotID and the right rootPath.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.rootPath']
-  run: ['# for the names of the snapshots: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume snapshot ls {filesystem} <subvolume> --group_name <group>']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume snapshot ls {filesystem} <subvolume> --group_name <group>', if: 'for the names of the snapshots'}
   seen: 'rpc error: code = InvalidArgument desc = no snapshot with backingSnapshotID f279df14 found in /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount/.snap'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/cephfs/nodeserver.go
 - says: 'quiesce operation is in TIMEDOUT state'
@@ -6276,8 +6533,8 @@ messages:
   means: 'the StorageClass for NVMe-oF lacks the parameter {field}'
   cure: 'Recreate the StorageClass with {field}, as in storageclass.yaml of deploy/examples/csi/nvmeof of Rook. Waiting claims are tried again by themselves.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with {field} in the parameters: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with {field} in the parameters'}
   seen: 'rpc error: code = InvalidArgument desc = request validation failed: missing required parameter: subsystemNQN'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/controller/controllerserver.go
 - says: 'must specify either ''listeners'' xor ''networkMask'''
@@ -6286,8 +6543,8 @@ messages:
   cure: 'Recreate the StorageClass with only one of them: listeners with the names of all gateway pods, or networkMask with the network that the gateways listen on. Waiting claims are tried again by themselves.'
   look: ['StorageClass/{storageclass} parameters.networkMask']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with only one of listeners and networkMask: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with only one of listeners and networkMask'}
   seen: 'rpc error: code = InvalidArgument desc = request validation failed: must specify either ''listeners'' xor ''networkMask'', but got neither'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/controller/controllerserver.go
 - says: 'invalid listeners parameter: failed to parse listeners JSON'
@@ -6295,8 +6552,8 @@ messages:
   means: 'listeners of the StorageClass for NVMe-oF is no valid JSON list, mostly for a missing comma, quote or bracket'
   cure: 'Correct the list and recreate the StorageClass with it. Each entry needs hostname, the name of a gateway pod; waiting claims are tried again by themselves.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with valid JSON in listeners: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with valid JSON in listeners'}
   seen: 'request validation failed: invalid listeners parameter: failed to parse listeners JSON: invalid character'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/controller/controllerserver.go
 - says: 'listener {number}: missing required fields ({fields})'
@@ -6304,8 +6561,8 @@ messages:
   means: 'an entry in listeners of the StorageClass for NVMe-oF lacks one of these: {fields}'
   cure: 'Recreate the StorageClass with all of them in each entry of listeners; counted from 0, number {number} is the incomplete one. Waiting claims are tried again by themselves.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with entry {number} of listeners completed: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with entry {number} of listeners completed'}
   seen: 'invalid listeners parameter: listener 0: missing required fields (hostname)'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/controller/controllerserver.go
 - says: 'setting RBD QoS parameters on NVMe-oF volumes is not supported'
@@ -6313,8 +6570,8 @@ messages:
   means: 'the StorageClass or VolumeAttributesClass limits the speed by the parameters of RBD, and volumes over NVMe-oF have others'
   cure: 'Recreate the class without them. Over NVMe-oF, limits stand in a VolumeAttributesClass and are kept by the gateway.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# if the StorageClass has the limits, without them: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if the StorageClass has the limits, without them'}
   seen: 'request validation failed: setting RBD QoS parameters on NVMe-oF volumes is not supported'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/controller/controllerserver.go
 - says: 'RBD QoS already configured on this volume, cannot set NVMe-oF gateway QoS'
@@ -6323,8 +6580,8 @@ messages:
   cure: 'Remove them from the image with "rbd config image remove" (see "rbd config image ls"), or leave the volume without the VolumeAttributesClass.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - '# for the limits of the image: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd config image list {pool}/<image>'
-  - '# for each rbd_qos setting whose source is image: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd config image remove {pool}/<image> <setting>'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd config image list {pool}/<image>', if: 'for the limits of the image'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd config image remove {pool}/<image> <setting>', if: 'for each rbd_qos setting whose source is image'}
   seen: 'rpc error: code = InvalidArgument desc = RBD QoS already configured on this volume, cannot set NVMe-oF gateway QoS'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/controller/controllerserver.go
 - says: 'failed to connect to any gateway address for subsystem {nqn}'
@@ -6332,7 +6589,8 @@ messages:
   means: 'this node reaches none of the NVMe-oF gateways that the StorageClass names'
   cure: 'Look whether the gateway pods run, and let the nodes reach them on port 4420 (firewall, NetworkPolicy). The addresses come from listeners of the StorageClass; a pod that got a new one needs a claim made anew, or a fixed address.'
   look: ['Pods {ns} app=rook-ceph-nvmeof']
-  run: ['# to see whether the node reaches a gateway: nc -zv -w 5 <address> 4420  # on {node}']
+  run:
+  - {reads: 'nc -zv -w 5 <address> 4420', on: '{node}', if: 'to see whether the node reaches a gateway'}
   seen: 'failed to connect to subsystem: failed to connect to any gateway address for subsystem nqn.2016-06.io.spdk:cnode1.rook-ceph'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/nvmeof_initiator.go
 - says: 'failed to resolve any listener hostnames:'
@@ -6341,8 +6599,8 @@ messages:
   cure: 'Look whether the gateways run and have a Service of that name. The node plugin is on the host network: let it ask the DNS of the cluster (dnsPolicy ClusterFirstWithHostNet), or give each listener an address.'
   look: ['Pods {ns} app=rook-ceph-nvmeof']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# to give each listener an address, with those in the file: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'to give each listener an address, with those in the file'}
   seen: 'failed to resolve any listener hostnames: listener 0 (rook-ceph-nvmeof-nvmeof-a): lookup rook-ceph-nvmeof-nvmeof-a: no such host'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/nvmeof_initiator.go
 - says: 'nvme_fabrics is not functional, /dev/nvme-fabrics not found'
@@ -6350,8 +6608,8 @@ messages:
   means: 'the kernel of this node has no NVMe over fabrics, or the node plugin does not see /dev of the host'
   cure: 'Load the module on every node with "modprobe nvme-tcp", and name it in /etc/modules-load.d so that it stays. If /dev/nvme-fabrics is there on the node, mount the /dev of the host into the node plugin.'
   run:
-  - 'modprobe nvme-tcp && echo nvme-tcp >> /etc/modules-load.d/ceph.conf  # on {node}'
-  - 'ls -l /dev/nvme-fabrics  # on {node}'
+  - {changes: 'modprobe nvme-tcp && echo nvme-tcp >> /etc/modules-load.d/ceph.conf', on: '{node}'}
+  - {reads: 'ls -l /dev/nvme-fabrics', on: '{node}'}
   seen: 'nvme_fabrics is not functional, /dev/nvme-fabrics not found: stat /dev/nvme-fabrics: no such file or directory'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/nvmeof_initiator.go
 - says: 'invalid value for Max{kind}: {word}, must be a positive integer'
@@ -6359,7 +6617,8 @@ messages:
   means: 'Max{kind} of the VolumeAttributesClass is {word}, and must be a plain number without a unit'
   cure: 'Make a VolumeAttributesClass with Max{kind} as a number (speeds in bytes per second), and name it in the claim. The parameters of a class cannot be changed.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeAttributesClassName']
-  run: ['# when the new class is made: kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"volumeAttributesClassName":"<class>"}}''']
+  run:
+  - {changes: 'kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"volumeAttributesClassName":"<class>"}}''', if: 'when the new class is made'}
   seen: 'invalid value for MaxReadBytesPerSecond: 10M, must be a positive integer'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/cgroup_qos.go
 - says: 'key authentication check failed'
@@ -6368,7 +6627,8 @@ messages:
   means: 'the passphrase or key that the key store gives now is not the one that this encrypted volume was made with'
   cure: 'Bring the old one back: from a backup of the secret with encryptionPassphrase, or as the earlier version of the key in Vault. Do not delete the volume, for with the right key all its data is there again.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.encryptionKMSID']
-  run: ['# if the passphrase comes from a secret, with the old one from a backup: kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'if the passphrase comes from a secret, with the old one from a backup'}
   seen: 'file system encryption unlock in /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount image 0001-0009-rook-ceph-0000000000000002-1 failed: key authentication check failed'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/fscrypt/fscrypt.go
 - says: 'failed to add curr key to luksSlot1: {...}exit status 2'
@@ -6382,8 +6642,8 @@ messages:
   means: 'the StorageClass for NFS has no parameter nfsCluster, so Ceph does not know which server is to export the volume'
   cure: 'Recreate the StorageClass with nfsCluster set to the name of the CephNFS. Waiting claims are tried again by themselves.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with the name of the CephNFS in nfsCluster: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the name of the CephNFS in nfsCluster'}
   seen: 'exporting "0001-0009-rook-ceph-0000000000000001-1" on NFS-cluster "" failed: rados: ret=-22, Invalid argument'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/nfs/controller/volume.go
 - says: 'failed to parse preProvisionedVolume: strconv.ParseBool: parsing "{word}"'
@@ -6392,8 +6652,8 @@ messages:
   cure: 'Make the PersistentVolume again with staticVolume: "true" in spec.csi.volumeAttributes. With reclaim policy Retain nothing in Ceph is touched by that.'
   look: ['PersistentVolume/{pv} spec.persistentVolumeReclaimPolicy']
   run:
-  - 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''
-  - 'kubectl get pv {pv} -o yaml > {pv}.yaml'
+  - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
+  - {reads: 'kubectl get pv {pv} -o yaml > {pv}.yaml'}
   seen: 'failed to parse preProvisionedVolume: strconv.ParseBool: parsing "yes": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/cephfs/store/volumeoptions.go
 - says: 'service account restriction does not match pod''s service account'
@@ -6402,10 +6662,10 @@ messages:
   cure: 'Run the pod with an allowed ServiceAccount, or add its own to the list: for RBD with "rbd image-meta set" under .rbd.csi.ceph.com/serviceaccount, for CephFS with "ceph fs subvolume metadata set" under .cephfs.csi.ceph.com/serviceaccount. The volume must then be attached anew.'
   look: ['Object spec.serviceAccountName']
   run:
-  - '# for RBD, to see who is allowed: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd image-meta get {pool}/<image> .rbd.csi.ceph.com/serviceaccount'
-  - '# if the pod shall be allowed too, with the whole list: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd image-meta set {pool}/<image> .rbd.csi.ceph.com/serviceaccount <accounts>'
-  - '# for CephFS, to see who is allowed: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume metadata get <filesystem> <subvolume> .cephfs.csi.ceph.com/serviceaccount --group_name csi'
-  - '# if the pod shall be allowed too, with the whole list: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume metadata set <filesystem> <subvolume> .cephfs.csi.ceph.com/serviceaccount <accounts> --group_name csi'
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd image-meta get {pool}/<image> .rbd.csi.ceph.com/serviceaccount', if: 'for RBD, to see who is allowed'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd image-meta set {pool}/<image> .rbd.csi.ceph.com/serviceaccount <accounts>', if: 'if the pod shall be allowed too, with the whole list'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume metadata get <filesystem> <subvolume> .cephfs.csi.ceph.com/serviceaccount --group_name csi', if: 'for CephFS, to see who is allowed'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume metadata set <filesystem> <subvolume> .cephfs.csi.ceph.com/serviceaccount <accounts> --group_name csi', if: 'if the pod shall be allowed too, with the whole list'}
   seen: 'rpc error: code = PermissionDenied desc = volume 0001-0009-rook-ceph-0000000000000002-1 service account restriction does not match pod''s service account'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/validate.go
 - says: 'AttachVolume.Attach failed for volume "{volume}" : rpc error: {...}provided secret is empty'
@@ -6413,10 +6673,10 @@ messages:
   means: 'volume {volume} names no secret for attaching, which NVMe-oF volumes need since ceph-csi 3.17'
   cure: 'Recreate the StorageClass with csi.storage.k8s.io/controller-publish-secret-name and -namespace, set like those of the provisioner. Volumes that exist need it in spec.csi.controllerPublishSecretRef: set their reclaim policy to Retain, then make the PersistentVolume again with it.'
   run:
-  - 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''
-  - 'kubectl get pv {volume} -o yaml > {volume}.yaml'
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# for new volumes, with controller-publish-secret-name and -namespace in the file: kubectl replace --force -f {storageclass}.yaml'
+  - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
+  - {reads: 'kubectl get pv {volume} -o yaml > {volume}.yaml'}
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with controller-publish-secret-name and -namespace in the file'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : rpc error: code = InvalidArgument desc = provided secret is empty'
   source: https://github.com/ceph/ceph-csi/blob/devel/PendingReleaseNotes.md
 - says: 'Slow GRPC call {method} (9m'
@@ -6448,10 +6708,10 @@ messages:
   means: 'the kernel of the node refuses to map images, though it ({value}) is new enough for this Ceph: its client is stuck, or does not reach the monitors and OSDs'
   cure: 'Cordon the node and delete the pod, so that it starts on another node, where images are mapped. Then drain and reboot this node; uncordon it when it maps images again. If all nodes refuse, their kernel logs name the reason.'
   run:
-  - '# so that the pod starts on another node: kubectl cordon {node} && kubectl -n {claim_ns} delete pod <pod>'
-  - '# then, before the reboot (what pods keep in emptyDir is lost): kubectl drain {node} --ignore-daemonsets --delete-emptydir-data'
-  - '# when it maps images again: kubectl uncordon {node}'
-  - 'dmesg -T | grep -E ''libceph|rbd'' | tail -20  # on {node}'
+  - {disrupts: 'kubectl cordon {node} && kubectl -n {claim_ns} delete pod <pod>', if: 'so that the pod starts on another node'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'then, before the reboot (what pods keep in emptyDir is lost)'}
+  - {changes: 'kubectl uncordon {node}', if: 'when it maps images again'}
+  - {reads: 'dmesg -T | grep -E ''libceph|rbd'' | tail -20', on: '{node}'}
   seen: 'rbd: sysfs write failed rbd: map failed: (5) Input/output error'
   source: https://github.com/ceph/ceph-csi/issues/2397
 - says: 'desc = an operation with the given Volume ID'
@@ -6461,10 +6721,10 @@ messages:
   means: 'the first try to mount this volume on the node never ended, though Ceph is well: mostly it hangs in the kernel of the node'
   cure: 'Delete the pod of the driver''s node plugin on this node, which drops the old request. If the next mount hangs as well, while other nodes mount volumes, drain and reboot the node: only that ends a mount that hangs in the kernel. Until then let the pod run on another node.'
   run:
-  - '# for RBD, unless rbd-nbd is in use: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)'''
-  - '# for CephFS, unless ceph-fuse is in use: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)'''
-  - '# if the next mount hangs as well, before the reboot (what pods keep in emptyDir is lost): kubectl drain {node} --ignore-daemonsets --delete-emptydir-data'
-  - '# after the reboot: kubectl uncordon {node}'
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'for RBD, unless rbd-nbd is in use'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'for CephFS, unless ceph-fuse is in use'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the next mount hangs as well, before the reboot (what pods keep in emptyDir is lost)'}
+  - {changes: 'kubectl uncordon {node}', if: 'after the reboot'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Aborted desc = an operation with the given Volume ID 0001-0009-rook-ceph-0000000000000001-11111111 already exists'
   source: https://github.com/rook/rook/issues/15226
 
@@ -6488,10 +6748,10 @@ messages:
   means: 'a topology label of the node is empty, and this release of ceph-csi hands it on to the kernel, which refuses the mount'
   cure: 'Give the label a value or take it off the node ("kubectl label node {node} <label>-"), then delete the CSI node plugin pod there. Or switch read affinity off (spec.csi.readAffinity.enabled of the CephCluster). ceph-csi 3.12 and later leave empty labels out (Rook 1.15).'
   run:
-  - '# to give the label a value: kubectl label node {node} --overwrite <label>=<value>'
-  - '# or to take it off: kubectl label node {node} <label>-'
-  - '# then, unless ceph-fuse or rbd-nbd is in use: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)'''
-  - '# or instead: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"readAffinity":{"enabled":false}}}}'''
+  - {changes: 'kubectl label node {node} --overwrite <label>=<value>', if: 'to give the label a value'}
+  - {changes: 'kubectl label node {node} <label>-', if: 'or to take it off'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'then, unless ceph-fuse or rbd-nbd is in use'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"readAffinity":{"enabled":false}}}}''', if: 'or instead'}
   seen: 'an error (exit status 22) occurred while running rbd args: [--id csi-rbd-node -m 192.0.2.1:6789 --keyfile=***stripped*** map replicapool/csi-vol-1 --device-type krbd --options noudev --options read_from_replica=localize,crush_location=zone:|region:eu]'
   source: https://github.com/ceph/ceph-csi/commit/f11fa815c
 - says: 'read_from_replica=localize,crush_location={labels}:]'
@@ -6500,10 +6760,10 @@ messages:
   means: 'a topology label of the node is empty, and this release of ceph-csi hands it on to the kernel, which refuses the mount'
   cure: 'Give the label a value or take it off the node ("kubectl label node {node} <label>-"), then delete the CSI node plugin pod there. Or switch read affinity off (spec.csi.readAffinity.enabled of the CephCluster). ceph-csi 3.12 and later leave empty labels out (Rook 1.15).'
   run:
-  - '# to give the label a value: kubectl label node {node} --overwrite <label>=<value>'
-  - '# or to take it off: kubectl label node {node} <label>-'
-  - '# then, unless ceph-fuse or rbd-nbd is in use: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)'''
-  - '# or instead: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"readAffinity":{"enabled":false}}}}'''
+  - {changes: 'kubectl label node {node} --overwrite <label>=<value>', if: 'to give the label a value'}
+  - {changes: 'kubectl label node {node} <label>-', if: 'or to take it off'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'then, unless ceph-fuse or rbd-nbd is in use'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"readAffinity":{"enabled":false}}}}''', if: 'or instead'}
   seen: 'an error (exit status 22) occurred while running rbd args: [--id csi-rbd-node -m 192.0.2.1:6789 --keyfile=***stripped*** map replicapool/csi-vol-1 --device-type krbd --options noudev --options read_from_replica=localize,crush_location=region:eu|zone:]'
   source: https://github.com/ceph/ceph-csi/commit/f11fa815c
 - says: 'read_from_replica=localize,crush_location={labels}:,'
@@ -6512,10 +6772,10 @@ messages:
   means: 'a topology label of the node is empty, and this release of ceph-csi hands it on to the kernel, which refuses the mount'
   cure: 'Give the label a value or take it off the node ("kubectl label node {node} <label>-"), then delete the CSI node plugin pod there. Or switch read affinity off (spec.csi.readAffinity.enabled of the CephCluster). ceph-csi 3.12 and later leave empty labels out (Rook 1.15).'
   run:
-  - '# to give the label a value: kubectl label node {node} --overwrite <label>=<value>'
-  - '# or to take it off: kubectl label node {node} <label>-'
-  - '# then, unless ceph-fuse or rbd-nbd is in use: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)'''
-  - '# or instead: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"readAffinity":{"enabled":false}}}}'''
+  - {changes: 'kubectl label node {node} --overwrite <label>=<value>', if: 'to give the label a value'}
+  - {changes: 'kubectl label node {node} <label>-', if: 'or to take it off'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'then, unless ceph-fuse or rbd-nbd is in use'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"readAffinity":{"enabled":false}}}}''', if: 'or instead'}
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 192.0.2.1:6789:/volumes/csi/csi-vol-1/ab /var/lib/kubelet/plugins/kubernetes.io/csi/cephfs.csi.ceph.com/ab/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-1,mds_namespace=myfs,read_from_replica=localize,crush_location=region:eu|zone:,_netdev]'
   source: https://github.com/ceph/ceph-csi/commit/f11fa815c
 - says: 'badly formatted map/unmap options'
@@ -6525,8 +6785,8 @@ messages:
   cure: 'Upgrade ceph-csi to 3.6 or later (Rook 1.9), and keep krbd: or nbd: in front of the options. Until then use only options without a colon: volumes that exist carry the text in volumeAttributes of their PersistentVolume.'
   look: ['StorageClass/{storageclass} parameters.mapOptions']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# until the upgrade, without the options that hold a colon: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'until the upgrade, without the options that hold a colon'}
   seen: 'GRPC error: badly formatted map/unmap options: "krbd:read_from_replica=localize,crush_location=zone:zone1;"'
   source: https://github.com/ceph/ceph-csi/issues/2910
 - says: 'reading file "/sys/bus/rbd/supported_features" failed'
@@ -6542,7 +6802,8 @@ messages:
   releases: 'ceph-csi >=3.4.0, ceph-csi <3.7.0, kubernetes >=1.24'
   means: 'Kubernetes keeps its mounts in another folder since 1.24, and this release of ceph-csi does not find them when it wants to connect volumes with the mounter rbd-nbd again after a restart'
   cure: 'Delete the pods on this node that use such volumes, so that they are mounted anew; until then they get input/output errors. Upgrade ceph-csi to 3.7 or later (Rook 1.10), or use the default mounter of the kernel.'
-  run: ['# for all pods on {node} whose volumes use rbd-nbd: kubectl -n <namespace> delete pod <pods>']
+  run:
+  - {disrupts: 'kubectl -n <namespace> delete pod <pods>', if: 'for all pods on {node} whose volumes use rbd-nbd'}
   seen: 'nodeStageVolume request failed, volID: 0001-0009-rook-ceph-0000000000000001-1111, stagingPath: /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount, err: rpc error: code = Internal'
   source: https://github.com/ceph/ceph-csi/issues/3176
 - says: 'formatStagingTargetPath failed volID:'
@@ -6550,7 +6811,8 @@ messages:
   releases: 'ceph-csi >=3.7.0'
   means: 'the release number of this Kubernetes cluster has a plus sign, as with many cloud providers, which ceph-csi cannot read, so volumes with the mounter rbd-nbd are not connected again after a restart of the node plugin'
   cure: 'Delete the pods on this node that use such volumes, so that they are mounted anew. For the future leave mounter out of the StorageClass: volumes that the kernel maps do not depend on the plugin.'
-  run: ['# for all pods on {node} whose volumes use rbd-nbd: kubectl -n <namespace> delete pod <pods>']
+  run:
+  - {disrupts: 'kubectl -n <namespace> delete pod <pods>', if: 'for all pods on {node} whose volumes use rbd-nbd'}
   seen: 'formatStagingTargetPath failed volID: 0001-0009-rook-ceph-0000000000000001-1111, err: failed to get server version: failed to convert Kubernetes minor version "27+" to int: strconv.Atoi: parsing "27+": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_healer.go
 - says: 'list volumeAttachments failed, err:'
@@ -6558,8 +6820,8 @@ messages:
   means: 'the RBD node plugin may not list VolumeAttachments, so it does not connect volumes with the mounter rbd-nbd again after it was restarted'
   cure: 'Apply the roles of the node plugin of the release that runs (for Rook common.yaml or the chart), then delete the pods that use such volumes. Volumes that the kernel maps are not concerned.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml'
-  - '# then, for all pods on {node} whose volumes use rbd-nbd: kubectl -n <namespace> delete pod <pods>'
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <pods>', if: 'then, for all pods on {node} whose volumes use rbd-nbd'}
   seen: 'list volumeAttachments failed, err: volumeattachments.storage.k8s.io is forbidden: User "system:serviceaccount:ceph-csi:rbd-csi-nodeplugin" cannot list resource "volumeattachments" in API group "storage.k8s.io" at the cluster scope'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_healer.go
 - says: 'missing required field fsName'
@@ -6568,8 +6830,8 @@ messages:
   means: 'this release of ceph-csi wants fsName also in a CephFS volume that was made by hand, though the mount does not need it'
   cure: 'Make the PersistentVolume again with fsName, the name of the filesystem, in spec.csi.volumeAttributes and with persistentVolumeReclaimPolicy: Retain; the folder in Ceph is not touched. Or upgrade ceph-csi to 3.10.2 or later (Rook 1.13.5).'
   run:
-  - 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''
-  - 'kubectl get pv {pv} -o yaml > {pv}.yaml'
+  - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
+  - {reads: 'kubectl get pv {pv} -o yaml > {pv}.yaml'}
   seen: 'MountVolume.MountDevice failed for volume "cephfs-static" : rpc error: code = Internal desc = missing required field fsName'
   source: https://github.com/ceph/ceph-csi/issues/4311
 - says: '(signal: killed) occurred while running cryptsetup args: [-q luksFormat'
@@ -6577,7 +6839,8 @@ messages:
   releases: 'ceph-csi <3.8.1'
   means: 'this release of ceph-csi lets cryptsetup take memory after the size of the node when it encrypts a new volume, which is more than the limit of its container'
   cure: 'Upgrade ceph-csi to 3.8.1 or later (Rook 1.12), which needs 32 MiB. Until then raise the memory limit of csi-rbdplugin to 2Gi in CSI_RBD_PLUGIN_RESOURCE of the ConfigMap rook-ceph-operator-config. The volume is new and has no data yet.'
-  run: ['# until the upgrade, for CSI_RBD_PLUGIN_RESOURCE: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config']
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'until the upgrade, for CSI_RBD_PLUGIN_RESOURCE'}
   seen: 'an error (signal: killed) occurred while running cryptsetup args: [-q luksFormat --type luks2 --hash sha256 /dev/rbd0 -d /dev/stdin]'
   source: https://github.com/ceph/ceph-csi/commit/0ec6e10bf
 - says: '(signal: killed) occurred while running cryptsetup args: [luksOpen'
@@ -6585,8 +6848,8 @@ messages:
   means: 'opening this encrypted volume needs more memory than the container may take, as ceph-csi before 3.8.1 encrypted it on a node with much memory'
   cure: 'Raise the memory limit of the container csi-rbdplugin in the node plugin to 2Gi: in spec.nodePlugin.resources.plugin of the Driver (Rook 1.19 and earlier: CSI_RBD_PLUGIN_RESOURCE in the ConfigMap rook-ceph-operator-config). The data and the key are whole; do not format the volume.'
   run:
-  - '# up to Rook 1.19, for CSI_RBD_PLUGIN_RESOURCE: kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'
-  - '# from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"resources":{"plugin":{"limits":{"memory":"2Gi"}}}}}}'''
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_RBD_PLUGIN_RESOURCE'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"resources":{"plugin":{"limits":{"memory":"2Gi"}}}}}}''', if: 'from Rook 1.20'}
   seen: 'an error (signal: killed) occurred while running cryptsetup args: [luksOpen /dev/rbd4 luks-rbd-0001-0009-rook-ceph-1 --disable-keyring -d /dev/stdin]'
   source: https://github.com/ceph/ceph-csi/commit/0ec6e10bf
 - says: 'failed to provision volume with StorageClass "{class}": {...}missing encryption passphrase in secrets'
@@ -6596,8 +6859,8 @@ messages:
   means: 'ceph-csi 3.8.0 takes encrypted: "false" in the StorageClass {class} for a wish to encrypt'
   cure: 'Upgrade ceph-csi to 3.8.1 or later (Rook 1.12). Until then make the StorageClass {class} again without the parameter encrypted; its volumes are not touched by that.'
   run:
-  - 'kubectl get storageclass {class} -o yaml > {class}.yaml'
-  - '# until the upgrade, without the parameter encrypted: kubectl replace --force -f {class}.yaml'
+  - {reads: 'kubectl get storageclass {class} -o yaml > {class}.yaml'}
+  - {changes: 'kubectl replace --force -f {class}.yaml', if: 'until the upgrade, without the parameter encrypted'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = InvalidArgument desc = invalid encryption kms configuration: missing encryption passphrase in secrets'
   source: https://github.com/ceph/ceph-csi/commit/826f392a9
 - says: 'have the same VolID ('
@@ -6638,8 +6901,8 @@ messages:
   cure: 'Make the source volume independent with "ceph rbd task add flatten <pool>/<image>"; it may be in use, and the claim is then tried again. The image is spec.csi.volumeAttributes.imageName of its PersistentVolume. ceph-csi 3.12 and later need no such step (Rook 1.15).'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.dataSource']
   run:
-  - '# with the pool and the image of the source volume: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task add flatten <pool>/<image>'
-  - '# for its progress: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task add flatten <pool>/<image>', if: 'with the pool and the image of the source volume'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list', if: 'for its progress'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = image not found: RBD image not found'
   source: https://github.com/ceph/ceph-csi/commit/c34b31ee0
 - says: 'created volume capacity {got} less than requested capacity {wanted}'
@@ -6656,7 +6919,8 @@ messages:
   means: 'this release of ceph-csi makes the subvolume group {group} only once for a Ceph cluster, so a second filesystem, or one that was made anew, lacks it'
   cure: 'Make the group with the command below, once for each filesystem; waiting claims are then tried again. ceph-csi 3.7.1 and later make it by themselves (Rook 1.10.3).'
   look: ['StorageClass/{storageclass} parameters.fsName']
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolumegroup create {filesystem} {group}']
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolumegroup create {filesystem} {group}'}
   seen: 'rpc error: code = Internal desc = rados: ret=-2, No such file or directory: "subvolume group ''csi'' does not exist"'
   source: https://github.com/ceph/ceph-csi/commit/e08143a88
 - says: 'subvolume group ''{group}'' does not exist'
@@ -6666,7 +6930,8 @@ messages:
   means: 'since 3.10 ceph-csi no longer makes the subvolume group {group} itself, and this filesystem does not have it'
   cure: 'Make the group once on the Ceph cluster with the command below; waiting claims are then tried again. If another group shall be used, name it in cephFS.subvolumeGroup of config.json in the ConfigMap ceph-csi-config.'
   look: ['StorageClass/{storageclass} parameters.fsName']
-  run: ['ceph fs subvolumegroup create {filesystem} {group}  # on a host of Ceph']
+  run:
+  - {changes: 'ceph fs subvolumegroup create {filesystem} {group}', on: 'a host of Ceph'}
   seen: 'rpc error: code = Internal desc = rados: ret=-2, No such file or directory: "subvolume group ''csi'' does not exist"'
   source: https://github.com/ceph/ceph-csi/commit/6f9b1ab04
 - says: 'No handler found for ''fs subvolume metadata'
@@ -6674,7 +6939,8 @@ messages:
   releases: 'ceph-csi >=3.7.0, ceph-csi <3.7.2'
   means: 'this release of ceph-csi gives up a CephFS volume if the Ceph cluster is too old to keep the name of its claim'
   cure: 'Upgrade ceph-csi to 3.7.2 or later (Rook 1.10.4), which goes on without the name. Until then set CSI_ENABLE_METADATA to "false" in the ConfigMap rook-ceph-operator-config (manifests: --setmetadata=false).'
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_METADATA":"false"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_METADATA":"false"}}'''}
   seen: 'API call not implemented server-side: No handler found for ''fs subvolume metadata set'''
   source: https://github.com/ceph/ceph-csi/issues/3347
 - says: 'response status not empty: "Export does not exist"'
@@ -6699,7 +6965,8 @@ messages:
   releases: 'ceph-csi <3.10.0'
   means: 'this RBD volume was made by hand, and this release of ceph-csi breaks off when it is told to delete or to enlarge such a volume'
   cure: 'Set persistentVolumeReclaimPolicy: Retain in this PersistentVolume, and delete or resize its image in Ceph yourself. ceph-csi 3.10 and later give a plain error instead (Rook 1.13).'
-  run: ['kubectl patch pv {object} -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''']
+  run:
+  - {changes: 'kubectl patch pv {object} -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   seen: 'rpc error: code = Internal desc = panic runtime error: invalid memory address or nil pointer dereference'
   source: https://github.com/ceph/ceph-csi/commit/80ad5b6b8
 - says: 'mirrored image is not healthy. State is up='
@@ -6708,7 +6975,8 @@ messages:
   means: 'this release of ceph-csi reports a promoted image as broken as long as the other Ceph cluster is down, so the VolumeReplication never shows Primary'
   cure: 'See with "rbd mirror image status" whether the image is primary here. If so, the workload can start: the fault is only in the report. Upgrade ceph-csi to 3.7 or later (Rook 1.10), so that the VolumeReplication gets ready.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
   seen: 'rpc error: code = Internal desc = replicapool/csi-vol-1 mirrored image is not healthy. State is up=false, state="unknown"'
   source: https://github.com/ceph/ceph-csi/commit/8c5563a9b
 - says: 'remote image {image} is not healthy. State is up='
@@ -6716,7 +6984,8 @@ messages:
   releases: 'ceph-csi <3.7.0'
   means: 'this release of ceph-csi waits for the copy of {image} on the other Ceph cluster before it reports the promotion, also if that cluster is down'
   cure: 'See with "rbd mirror image status" whether the image is primary here. If so, the workload can start: the fault is only in the report. Upgrade ceph-csi to 3.7 or later (Rook 1.10), so that the VolumeReplication gets ready.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {image}']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {image}'}
   seen: 'rpc error: code = Internal desc = remote image replicapool/csi-vol-1 is not healthy. State is up=false, state="unknown"'
   source: https://github.com/ceph/ceph-csi/commit/8c5563a9b
 - says: 'failed to blocklist IP "{ip}": "blocklisting cidr:'
@@ -6724,7 +6993,8 @@ messages:
   releases: 'ceph-csi >=3.7.1, ceph-csi <3.8.0'
   means: 'Ceph has locked out {ip}, but this release of ceph-csi takes its report of success for an error, so the NetworkFence shows Failed'
   cure: 'If the blocklist of Ceph has {ip}, the node is locked out, and its volumes may be used elsewhere. Upgrade ceph-csi to 3.8 or later (Rook 1.11), so that the NetworkFence shows it.'
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
   seen: 'failed to blocklist IP "10.1.114.75/32": "blocklisting cidr:10.1.114.75:0/32 until 2027-11-10T12:00:00.000000+0000 (157784760 sec)\n"'
   source: https://github.com/ceph/ceph-csi/commit/eb21d75ef
 - says: 'failed to extract IP address, incorrect format:'
@@ -6733,8 +7003,8 @@ messages:
   means: 'ceph-csi 3.10.0 cannot read the addresses of CephFS clients that connect by the newer protocol or by IPv6, so it locks nobody out'
   cure: 'Upgrade ceph-csi to 3.10.1 or later (Rook 1.13.1). Until then lock the dead node out by hand with "ceph osd blocklist add <address>", once it is certain that it is down.'
   run:
-  - '# once it is certain that the node is down, with a time that outlasts the repair (else one hour): kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>'
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>', if: 'once it is certain that the node is down, with a time that outlasts the repair (else one hour)'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
   seen: 'error fetching client IP: failed to extract IP address, incorrect format: client.4305 v1:172.21.9.34:0/422650892'
   source: https://github.com/ceph/ceph-csi/commit/bee77f7fa
 - says: 'missing ID field ''userID'' in secrets'
@@ -6744,8 +7014,8 @@ messages:
   means: 'ceph-csi 3.10.0 looks for userID and userKey in the Secret when it locks out CephFS clients, and the Secret for that has adminID and adminKey'
   cure: 'Upgrade ceph-csi to 3.10.1 or later (Rook 1.13.1). Until then lock the dead node out by hand with "ceph osd blocklist add <address>", once it is certain that it is down.'
   run:
-  - '# once it is certain that the node is down, with a time that outlasts the repair (else one hour): kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>'
-  - 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>', if: 'once it is certain that the node is down, with a time that outlasts the repair (else one hour)'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
   seen: 'rpc error: code = InvalidArgument desc = missing ID field ''userID'' in secrets'
   source: https://github.com/ceph/ceph-csi/commit/51faa2ad7
 - says: 'command succeeded: blkdiscard ['
@@ -6754,10 +7024,10 @@ messages:
   means: 'a ReclaimSpaceJob ran on a raw block volume, and this release of ceph-csi then discards all data on the volume'
   cure: 'Delete the ReclaimSpaceJobs and ReclaimSpaceCronJobs of all claims with volumeMode: Block at once, and take the schedule annotation off these claims and their namespace. Restore the volume in the message from a snapshot or a backup. ceph-csi 3.6 and later refuse such jobs (Rook 1.9).'
   run:
-  - '# at once, for each claim with volumeMode Block: kubectl -n <namespace> annotate pvc <claim> reclaimspace.csiaddons.openshift.io/schedule-'
-  - '# and for its namespace: kubectl annotate namespace <namespace> reclaimspace.csiaddons.openshift.io/schedule-'
-  - '# and for its ReclaimSpaceCronJob: kubectl -n <namespace> delete reclaimspacecronjobs.csiaddons.openshift.io <name>'
-  - '# and for its ReclaimSpaceJobs: kubectl -n <namespace> delete reclaimspacejobs.csiaddons.openshift.io <name>'
+  - {changes: 'kubectl -n <namespace> annotate pvc <claim> reclaimspace.csiaddons.openshift.io/schedule-', if: 'at once, for each claim with volumeMode Block'}
+  - {changes: 'kubectl annotate namespace <namespace> reclaimspace.csiaddons.openshift.io/schedule-', if: 'and for its namespace'}
+  - {changes: 'kubectl -n <namespace> delete reclaimspacecronjobs.csiaddons.openshift.io <name>', if: 'and for its ReclaimSpaceCronJob'}
+  - {changes: 'kubectl -n <namespace> delete reclaimspacejobs.csiaddons.openshift.io <name>', if: 'and for its ReclaimSpaceJobs'}
   seen: 'command succeeded: blkdiscard [/var/lib/kubelet/plugins/kubernetes.io/csi/volumeDevices/publish/pvc-1/3f1c]'
   source: https://github.com/ceph/ceph-csi/commit/3a64ee48c
 - says: 'flag provided but not defined: -enablegrpcmetrics'
@@ -6766,7 +7036,8 @@ messages:
   means: 'the image of ceph-csi is newer than what starts it: ceph-csi 3.10 dropped this flag, and Rook before 1.13 still gives it'
   cure: 'Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook takes the image of its release; or upgrade Rook to 1.13 or later. Without Rook apply the manifests or the chart of the same release as the image.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
-  run: ['kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}'''}
   seen: 'flag provided but not defined: -enablegrpcmetrics'
   source: https://github.com/RamenDR/ramen/issues/1205
 - says: 'flag provided but not defined: -setmetadata'
@@ -6776,9 +7047,9 @@ messages:
   cure: 'Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook takes the image of its release; or upgrade Rook to 1.20 or later. With the CSI operator alone take enableMetadata out of the Driver and the OperatorConfig.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
-  - '# up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}'''
-  - '# with the CSI operator alone, for each Driver: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"enableMetadata":null}}'''
-  - '# and for the OperatorConfig: kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"enableMetadata":null}}}'''
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"enableMetadata":null}}''', if: 'with the CSI operator alone, for each Driver'}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"enableMetadata":null}}}''', if: 'and for the OperatorConfig'}
   seen: 'flag provided but not defined: -setmetadata'
   source: https://github.com/ceph/ceph-csi/pull/6225
 - says: 'flag provided but not defined: -enable-fencing'
@@ -6788,8 +7059,8 @@ messages:
   cure: 'Take your own image of ceph-csi out of the image set that spec.imageSet of the Driver or the OperatorConfig names, so that the operator uses that of its release; or put ceph-csi 3.15 or later there.'
   look: ['ConfigMap/rook-csi-operator-image-set-configmap data.plugin']
   run:
-  - '# up to Rook 1.19, which writes the image set: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}'''
-  - '# otherwise, for the ConfigMap in imageSet: kubectl -n {operator_ns} patch configmap <name> --type merge -p ''{"data":{"plugin":null}}'''
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'up to Rook 1.19, which writes the image set'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap <name> --type merge -p ''{"data":{"plugin":null}}''', if: 'otherwise, for the ConfigMap in imageSet'}
   seen: 'flag provided but not defined: -enable-fencing'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.1/internal/utils/csi.go
 - says: 'flag provided but not defined: -logslowopinterval'
@@ -6806,7 +7077,8 @@ messages:
   releases: 'ceph-csi =3.12.0'
   means: 'ceph-csi 3.12.0 brings a csi-provisioner that asks for the zones of the nodes, also where nobody uses them'
   cure: 'Upgrade the chart or the manifests of ceph-csi to 3.12.1 or later. Until then add --immediate-topology=false to the arguments of the container csi-provisioner. Waiting claims are then tried again.'
-  run: ['# until the upgrade, for the arguments of csi-provisioner: kubectl -n {operator_ns} edit deployment <provisioner>']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} edit deployment <provisioner>', if: 'until the upgrade, for the arguments of csi-provisioner'}
   seen: 'failed to provision volume with StorageClass "csi-rbd-sc": error generating accessibility requirements: no available topology found'
   source: https://github.com/ceph/ceph-csi/commit/55f221ff5
 - says: 'provisioner" cannot list resource "nodes"'
@@ -6816,8 +7088,8 @@ messages:
   means: 'the chart of this release of ceph-csi lets csi-provisioner read nodes only if topology is set, and without that right it makes no volumes'
   cure: 'Upgrade the chart to 3.12.2 or later. Until then allow get, list and watch on nodes and on csinodes (storage.k8s.io) in the ClusterRole of the ServiceAccount in the message, and delete the provisioner pods.'
   run:
-  - '# until the upgrade: kubectl edit clusterrole <role of the service account>'
-  - '# then: kubectl -n {operator_ns} delete pod <provisioner pods>'
+  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'until the upgrade'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <provisioner pods>', if: 'then'}
   seen: 'failed to list *v1.Node: nodes is forbidden: User "system:serviceaccount:ceph-csi-rbd:ceph-csi-rbd-provisioner" cannot list resource "nodes" in API group "" at the cluster scope'
   source: https://github.com/ceph/ceph-csi/issues/4800
 - says: 'Failed to pull image "gcr.io/k8s-staging-sig-storage/{sidecar}:'
@@ -6825,8 +7097,8 @@ messages:
   means: 'the image of {sidecar} is named in a registry for tests, where images are deleted after some months, as in the charts of ceph-csi 3.8, 3.9 and 3.10.0'
   cure: 'Set the repository of this image to registry.k8s.io/sig-storage/{sidecar} in the values of the chart (provisioner.provisioner.image.repository or provisioner.resizer.image.repository), or upgrade the chart to 3.10.1 or later.'
   run:
-  - '# for csi-provisioner, with the chart and the version that are installed: helm -n {object_ns} upgrade <release> <chart> --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.provisioner.image.repository=registry.k8s.io/sig-storage/csi-provisioner'
-  - '# the same for csi-resizer: helm -n {object_ns} upgrade <release> <chart> --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.resizer.image.repository=registry.k8s.io/sig-storage/csi-resizer'
+  - {disrupts: 'helm -n {object_ns} upgrade <release> <chart> --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.provisioner.image.repository=registry.k8s.io/sig-storage/csi-provisioner', if: 'for csi-provisioner, with the chart and the version that are installed'}
+  - {disrupts: 'helm -n {object_ns} upgrade <release> <chart> --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.resizer.image.repository=registry.k8s.io/sig-storage/csi-resizer', if: 'the same for csi-resizer'}
   seen: 'Failed to pull image "gcr.io/k8s-staging-sig-storage/csi-provisioner:v3.5.0": rpc error: code = NotFound desc = failed to pull and unpack image'
   source: https://github.com/ceph/ceph-csi/issues/3976
 - says: 'timed out waiting for external-attacher of cephfs.csi.ceph.com CSI driver'
@@ -6836,10 +7108,10 @@ messages:
   means: 'ceph-csi 3.7 to 3.14 has no csi-attacher for CephFS, and the CSIDriver object of an older release still asks for one'
   cure: 'Delete the CSIDriver cephfs.csi.ceph.com and install the chart or the manifest csidriver.yaml of the release that runs again, which makes it with attachRequired: false. Then delete the waiting pods. Mounted volumes are not touched.'
   run:
-  - 'kubectl get csidriver cephfs.csi.ceph.com -o yaml > cephfs.csi.ceph.com.yaml'
-  - '# right before it is installed again: kubectl delete csidriver cephfs.csi.ceph.com'
-  - '# without Helm, in the release that runs: kubectl apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/deploy/cephfs/kubernetes/csidriver.yaml'
-  - '# then: kubectl -n {claim_ns} delete pod <waiting pods>'
+  - {reads: 'kubectl get csidriver cephfs.csi.ceph.com -o yaml > cephfs.csi.ceph.com.yaml'}
+  - {changes: 'kubectl delete csidriver cephfs.csi.ceph.com', if: 'right before it is installed again'}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/deploy/cephfs/kubernetes/csidriver.yaml', if: 'without Helm, in the release that runs'}
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <waiting pods>', if: 'then'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : timed out waiting for external-attacher of cephfs.csi.ceph.com CSI driver to attach volume 0001-0024-1'
   source: https://github.com/ceph/ceph-csi/issues/3390
 - says: 'timed out waiting for external-attacher of cephfs.csi.ceph.com CSI driver'
@@ -6849,8 +7121,8 @@ messages:
   means: 'the object CSIDriver cephfs.csi.ceph.com is missing, so Kubernetes waits for a csi-attacher, which this release of ceph-csi does not have for CephFS'
   cure: 'Apply deploy/cephfs/kubernetes/csidriver.yaml of the release of ceph-csi that runs, then delete the waiting pods.'
   run:
-  - '# in the release of ceph-csi that runs: kubectl apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/deploy/cephfs/kubernetes/csidriver.yaml'
-  - '# then: kubectl -n {claim_ns} delete pod <waiting pods>'
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/deploy/cephfs/kubernetes/csidriver.yaml', if: 'in the release of ceph-csi that runs'}
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <waiting pods>', if: 'then'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : timed out waiting for external-attacher of cephfs.csi.ceph.com CSI driver to attach volume 0001-0024-1'
   source: https://github.com/ceph/ceph-csi/issues/3476
 - says: '"{class}" is invalid: parameters: Forbidden: updates to parameters are forbidden'
@@ -6859,8 +7131,8 @@ messages:
   means: 'the charts of ceph-csi want to add a secret for attaching to the StorageClass {class} since 3.15.1, and a StorageClass cannot be changed'
   cure: 'Delete the StorageClass {class} and upgrade the chart again, which makes it anew; volumes and claims that exist are not touched. Or set storageClass.create: false in the values and keep the old one.'
   run:
-  - 'kubectl get storageclass {class} -o yaml > {class}.yaml'
-  - '# right before the chart is upgraded again: kubectl delete storageclass {class}'
+  - {reads: 'kubectl get storageclass {class} -o yaml > {class}.yaml'}
+  - {changes: 'kubectl delete storageclass {class}', if: 'right before the chart is upgraded again'}
   seen: 'cannot patch "csi-rbd-sc" with kind StorageClass: StorageClass.storage.k8s.io "csi-rbd-sc" is invalid: parameters: Forbidden: updates to parameters are forbidden.'
   source: https://github.com/ceph/ceph-csi/issues/5767
 - says: 'failed to find the namespace where driver "{driver}" is running'
@@ -6869,9 +7141,9 @@ messages:
   cure: 'Look whether the driver has such containers (deployCsiAddons: true in the Driver; Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "true") and what status.message of their CSIAddonsNodes says. If all are Connected, restart the CSI-Addons controller.'
   look: ['Driver/{driver} spec.deployCsiAddons']
   run:
-  - '# if the driver has no such containers, up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}'''
-  - '# the same from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"deployCsiAddons":true}}'''
-  - '# if all CSIAddonsNodes are Connected: kubectl -n csi-addons-system rollout restart deployment csi-addons-controller-manager'
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'if the driver has no such containers, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'the same from Rook 1.20'}
+  - {disrupts: 'kubectl -n csi-addons-system rollout restart deployment csi-addons-controller-manager', if: 'if all CSIAddonsNodes are Connected'}
   seen: 'failed to find the namespace where driver "rook-ceph.rbd.csi.ceph.com" is running'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/connection/connection_pool.go
 - says: 'failed to find the namespace where driver "{driver}" is running'
@@ -6906,7 +7178,8 @@ messages:
   releases: 'csi-addons >=0.12.0, csi-addons <0.14.0'
   means: 'a CSIAddonsNode is to be deleted whose pod no longer exists, and this release of the CSI-Addons controller breaks off at that'
   cure: 'Upgrade the CSI-Addons controller to 0.14 or later. Until then find the CSIAddonsNode that has a deletionTimestamp, make sure that its pod is gone, and take the finalizer off it.'
-  run: ['# until the upgrade, for a CSIAddonsNode that is being deleted and whose pod is gone: kubectl -n {operator_ns} patch csiaddonsnode <name> --type merge -p ''{"metadata":{"finalizers":null}}''']
+  run:
+  - {changes: 'kubectl -n {operator_ns} patch csiaddonsnode <name> --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'until the upgrade, for a CSIAddonsNode that is being deleted and whose pod is gone'}
   seen: 'panic: runtime error: index out of range [-1] [recovered]'
   source: https://github.com/csi-addons/kubernetes-csi-addons/commit/621cfdc3
 - says: 'Failed to resolve endpoint "pod://{endpoint}": failed to get pod'
@@ -6914,7 +7187,8 @@ messages:
   releases: 'csi-addons <0.6.0'
   means: 'the pod of a CSIAddonsNode is gone, and the CSI-Addons controller before 0.6 then cannot delete that object and tries for ever'
   cure: 'Upgrade the CSI-Addons controller to 0.6 or later. Until then take the finalizer off the CSIAddonsNodes whose pod no longer exists.'
-  run: ['# until the upgrade, for a CSIAddonsNode that is being deleted and whose pod is gone: kubectl -n {operator_ns} patch csiaddonsnode <name> --type merge -p ''{"metadata":{"finalizers":null}}''']
+  run:
+  - {changes: 'kubectl -n {operator_ns} patch csiaddonsnode <name> --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'until the upgrade, for a CSIAddonsNode that is being deleted and whose pod is gone'}
   seen: 'Failed to resolve endpoint "pod://csi-rbdplugin-x2x4z.rook-ceph:9070": failed to get pod rook-ceph/csi-rbdplugin-x2x4z: Pod "csi-rbdplugin-x2x4z" not found'
   source: https://github.com/csi-addons/kubernetes-csi-addons/commit/08d7a490
 - says: 'failed to convert Kubernetes minor version "{minor}" to int'
@@ -6930,7 +7204,8 @@ messages:
   releases: 'csi-addons <=0.14.0'
   means: 'the driver still works on the first try of this job, which takes long for a large volume, and CSI-Addons up to 0.14 uses up all its retries within a second'
   cure: 'Nothing is broken: the first try goes on and frees the space, though the job shows Failed. For the next run raise timeout in the job (spec.jobTemplate.spec.timeout of a ReclaimSpaceCronJob), so that the first try may end.'
-  run: ['# for the next runs: kubectl -n {object_ns} patch reclaimspacecronjobs.csiaddons.openshift.io <name> --type merge -p ''{"spec":{"jobTemplate":{"spec":{"timeout":<seconds>}}}}''']
+  run:
+  - {changes: 'kubectl -n {object_ns} patch reclaimspacecronjobs.csiaddons.openshift.io <name> --type merge -p ''{"spec":{"jobTemplate":{"spec":{"timeout":<seconds>}}}}''', if: 'for the next runs'}
   seen: 'Failed to make node request: an operation with the given Volume ID 0001-0009-rook-ceph-0000000000000002-1111 already exists'
   source: https://github.com/csi-addons/kubernetes-csi-addons/commit/8a477ad4
 - says: 'Maximum retry limit reached'
@@ -6938,7 +7213,8 @@ messages:
   means: 'a job of CSI-Addons, which reclaims space or changes a key, failed as often as spec.backOffLimit allows'
   cure: 'Read the condition Failed in the status of the job: it has the error of the last try. Repair that and delete the job; a CronJob makes the next one by itself. The volume works all the same.'
   look: ['Object status.conditions.*.message']
-  run: ['# when the cause is repaired, for a reclaimspacejob or an encryptionkeyrotationjob: kubectl -n {object_ns} delete <kind> <name>']
+  run:
+  - {changes: 'kubectl -n {object_ns} delete <kind> <name>', if: 'when the cause is repaired, for a reclaimspacejob or an encryptionkeyrotationjob'}
   seen: 'Maximum retry limit reached'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/reclaimspacejob_controller.go
 - says: 'Time limit reached'
@@ -6947,7 +7223,8 @@ messages:
   means: 'a job of CSI-Addons, which reclaims space or changes a key, did not end within spec.retryDeadlineSeconds'
   cure: 'Read the condition Failed in the status of the job: it has the error of the last try. For very large volumes raise retryDeadlineSeconds (at most 1800) and timeout in the job or its CronJob. The volume works all the same.'
   look: ['Object status.conditions.*.message', 'Object spec.retryDeadlineSeconds']
-  run: ['# for a very large volume, if a ReclaimSpaceCronJob makes the job: kubectl -n {object_ns} patch reclaimspacecronjobs.csiaddons.openshift.io <name> --type merge -p ''{"spec":{"jobTemplate":{"spec":{"retryDeadlineSeconds":1800,"timeout":1800}}}}''']
+  run:
+  - {changes: 'kubectl -n {object_ns} patch reclaimspacecronjobs.csiaddons.openshift.io <name> --type merge -p ''{"spec":{"jobTemplate":{"spec":{"retryDeadlineSeconds":1800,"timeout":1800}}}}''', if: 'for a very large volume, if a ReclaimSpaceCronJob makes the job'}
   seen: 'Time limit reached'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/reclaimspacejob_controller.go
 - says: 'secret "webhook-server-cert" not found'
@@ -6964,9 +7241,9 @@ messages:
   means: 'the webhook of CSI-Addons 0.6.0 refuses every change of a NetworkFence that leaves its parameters alone, so the node cannot be let in again'
   cure: 'Upgrade the CSI-Addons controller to 0.7 or later. Until then start it with --enable-admission-webhooks=false and delete its ValidatingWebhookConfiguration; then set fenceState to Unfenced.'
   run:
-  - '# until the upgrade, to add --enable-admission-webhooks=false: kubectl -n csi-addons-system edit deployment csi-addons-controller-manager'
-  - '# then, for that of CSI-Addons: kubectl delete validatingwebhookconfiguration <name>'
-  - '# then, if the node is healthy and was rebooted since the fence: kubectl patch networkfences.csiaddons.openshift.io {object} --type merge -p ''{"spec":{"fenceState":"Unfenced"}}'''
+  - {disrupts: 'kubectl -n csi-addons-system edit deployment csi-addons-controller-manager', if: 'until the upgrade, to add --enable-admission-webhooks=false'}
+  - {changes: 'kubectl delete validatingwebhookconfiguration <name>', if: 'then, for that of CSI-Addons'}
+  - {changes: 'kubectl patch networkfences.csiaddons.openshift.io {object} --type merge -p ''{"spec":{"fenceState":"Unfenced"}}''', if: 'then, if the node is healthy and was rebooted since the fence'}
   seen: 'NetworkFence.csiaddons.openshift.io "worker-1" is invalid: spec.parameters: Invalid value: map[string]string{"clusterID":"rook-ceph"}: parameters cannot be changed'
   source: https://github.com/csi-addons/kubernetes-csi-addons/commit/5da0cb80
 - says: '0/1 nodes are available: 1 node(s) didn''t match pod anti-affinity rules'
@@ -6975,7 +7252,8 @@ messages:
   releases: 'rook >=1.20'
   means: 'the CSI controller shall run twice, each time on a node of its own, and this cluster has only one node'
   cure: 'Volumes work with the one that runs. To get rid of the waiting pod set spec.controllerPlugin.replicas: 1 in the Driver, or in the values of the chart ceph-csi-drivers if that made it.'
-  run: ['# without Helm, for each Driver: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"controllerPlugin":{"replicas":1}}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"controllerPlugin":{"replicas":1}}}''', if: 'without Helm, for each Driver'}
   seen: '0/1 nodes are available: 1 node(s) didn''t match pod anti-affinity rules.'
   source: https://github.com/ceph/ceph-csi-operator/commit/a1820b3c
 - says: 'ceph-csi-cephfs-{account}" cannot get resource "configmaps"'
@@ -6984,7 +7262,8 @@ messages:
   releases: 'ceph-csi <3.11.0'
   means: 'the chart ceph-csi-cephfs before 3.11 does not let the driver read the settings of the key store, which encrypted volumes need'
   cure: 'Upgrade the chart to 3.11 or later. Until then allow get on configmaps and secrets in the ClusterRole of the ServiceAccount in the message. Waiting volumes are then tried again by themselves.'
-  run: ['# until the upgrade: kubectl edit clusterrole ceph-csi-cephfs-{account}']
+  run:
+  - {changes: 'kubectl edit clusterrole ceph-csi-cephfs-{account}', if: 'until the upgrade'}
   seen: 'configmaps "ceph-csi-encryption-kms-config" is forbidden: User "system:serviceaccount:ceph-csi-cephfs:ceph-csi-cephfs-nodeplugin" cannot get resource "configmaps" in API group "" in the namespace "ceph-csi-cephfs"'
   source: https://github.com/ceph/ceph-csi/commit/585325ac4
 - says: 'missing encryption passphrase in secrets'
@@ -6993,7 +7272,8 @@ messages:
   means: 'ceph-csi 3.8.0 treats volumes as encrypted although their StorageClass says encrypted: "false", and so asks for a passphrase that nobody set'
   cure: 'Upgrade ceph-csi to 3.8.1 or later: set ROOK_CSI_CEPH_IMAGE to quay.io/cephcsi/cephcsi:v3.8.1, or upgrade Rook. The volume is then mounted by itself, and its data is whole. Only if its StorageClass really says encrypted: "true", add encryptionPassphrase to the Secret of the class instead.'
   look: ['StorageClass/{storageclass} parameters.encrypted']
-  run: ['# if the StorageClass does not ask for encryption, and neither ceph-fuse nor rbd-nbd is in use (all node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:v3.8.1"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:v3.8.1"}}''', if: 'if the StorageClass does not ask for encryption, and neither ceph-fuse nor rbd-nbd is in use (all node plugins restart)'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = invalid encryption kms configuration: missing encryption passphrase in secrets'
   source: https://github.com/ceph/ceph-csi/issues/3759
 - says: 'possible ms_mode mismatch'
@@ -7002,7 +7282,8 @@ messages:
   means: 'ceph-csi 3.6.1 ignores mapOptions of the StorageClass where its parameter mounter is not set, so volumes are mapped without the ms_mode that the monitors ask for'
   cure: 'Upgrade ceph-csi to 3.6.2 or later: set ROOK_CSI_CEPH_IMAGE to quay.io/cephcsi/cephcsi:v3.6.2, or upgrade Rook. Until then make the StorageClass again with mounter: rbd beside mapOptions. If the StorageClass has no ms_mode in mapOptions, it lacks one where the monitors speak only msgr2.'
   look: ['StorageClass/{storageclass} parameters.mapOptions']
-  run: ['# if mapOptions has ms_mode, and neither ceph-fuse nor rbd-nbd is in use (all node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:v3.6.2"}}''']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:v3.6.2"}}''', if: 'if mapOptions has ms_mode, and neither ceph-fuse nor rbd-nbd is in use (all node plugins restart)'}
   seen: 'rbd error output: rbd: failed to get mon address (possible ms_mode mismatch) rbd: map failed: (2) No such file or directory'
   source: https://github.com/ceph/ceph-csi/issues/3076
 - says: 'none of the topology constrained pools matched {...}DomainLabel:{prefix}/{label} DomainValue:'
@@ -7010,8 +7291,8 @@ messages:
   means: 'domainLabel in topologyConstrainedPools of the StorageClass has the whole label {prefix}/{label}, and ceph-csi compares only the part after the slash'
   cure: 'Recreate the StorageClass with domainLabel: {label}, without the prefix, in every entry of topologyConstrainedPools. Its parameters cannot be changed; volumes that exist are not touched, and claims that wait are tried again by themselves.'
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# with only {label} as domainLabel in every entry: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with only {label} as domainLabel in every entry'}
   seen: 'none of the topology constrained pools matched requested topology constraints : pools (&[{PoolName:a DataPoolName: DomainSegments:[{DomainLabel:topology.kubernetes.io/zone DomainValue:fra-dc2}]}]) requested topology ({})'
   source: https://github.com/ceph/ceph-csi/issues/5770
 - says: 'rados: ret=-95, Operation not supported'
@@ -7023,8 +7304,8 @@ messages:
   cure: 'Upgrade the chart rook-ceph-cluster to 1.14.2 or later, and delete the StorageClass first, since its parameters cannot be changed; volumes are not touched by that. Until then create the StorageClass by hand, with the pool that ends in -metadata in parameter pool, and the erasure coded one in dataPool.'
   look: ['StorageClass/{storageclass} parameters.pool', 'StorageClass/{storageclass} parameters.dataPool']
   run:
-  - 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'
-  - '# until the upgrade, with the values of pool and dataPool swapped: kubectl replace --force -f {storageclass}.yaml'
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'until the upgrade, with the values of pool and dataPool swapped'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = rados: ret=-95, Operation not supported'
   source: https://github.com/rook/rook/commit/a420ffa91
 - says: 'cannot {verb} resource "csiaddonsnodes" in API group "csiaddons.openshift.io"'
@@ -7033,7 +7314,8 @@ messages:
   means: 'the csi-addons sidecar is newer than this Rook release expects, and its ServiceAccount may only create CSIAddonsNode objects, not {verb} them'
   cure: 'Upgrade Rook to 1.16 or later, whose roles allow it. Until then take the sidecar out of ROOK_CSIADDONS_IMAGE in the ConfigMap rook-ceph-operator-config (csi.csiAddons.tag in the chart rook-ceph), so that Rook uses the one that belongs to it. Volumes work all the time.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSIADDONS_IMAGE']
-  run: ['# until the upgrade, if the nodes reach quay.io and rbd-nbd is not in use (the node plugins restart): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSIADDONS_IMAGE":null}}''']
+  run:
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSIADDONS_IMAGE":null}}''', if: 'until the upgrade, if the nodes reach quay.io and rbd-nbd is not in use (the node plugins restart)'}
   seen: 'csiaddonsnodes.csiaddons.openshift.io "worker-1-rook-ceph-daemonset-csi-rbdplugin" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-plugin-sa" cannot get resource "csiaddonsnodes" in API group "csiaddons.openshift.io" in the namespace "rook-ceph"'
   source: https://github.com/rook/rook/commit/501e0ea0a
 - says: 'awaiting initial resync due to split brain'
@@ -7043,8 +7325,8 @@ messages:
   cure: 'See with "rbd mirror image status" whether the copy has begun. If so, set spec.autoResync of the VolumeReplication to false and replicationState to secondary until it is done, so that nobody asks again. Upgrade ceph-csi to 3.10 or later (Rook 1.13). Copy data that exists only here before you let it be overwritten.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - '# to see whether the copy has begun: kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {pool}/<image>'
-  - '# if it has: kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"autoResync":false,"replicationState":"secondary"}}'''
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {pool}/<image>', if: 'to see whether the copy has begun'}
+  - {changes: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"autoResync":false,"replicationState":"secondary"}}''', if: 'if it has'}
   seen: 'rpc error: code = Unavailable desc = image needs to be recreated: awaiting initial resync due to split brain'
   source: https://github.com/ceph/ceph-csi/commit/e013cfed1
 - says: 'last sync time not found'
@@ -7052,7 +7334,8 @@ messages:
   means: 'this volume has not been copied to the other site completely even once, or it is mirrored by journal, for which ceph-csi knows no time'
   cure: 'Wait until the first snapshot has been copied; a large volume takes hours. If it stays, see whether the pool or the image has a schedule for mirror snapshots, and whether the rbd-mirror daemon of the other site runs. Do not fail over to the other site before.'
   look: ['CephBlockPool/{pool} spec.mirroring.snapshotSchedules']
-  run: ['kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror snapshot schedule ls --pool {pool} --recursive']
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror snapshot schedule ls --pool {pool} --recursive'}
   seen: 'rpc error: code = NotFound desc = failed to get last sync info: no snapshot details: last sync time not found'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/replication.go
 - says: 'mapping key "affinity" already defined'
@@ -7067,8 +7350,8 @@ messages:
   means: 'the address of the key management service, {name}, is that of no Service and no host'
   cure: 'Correct the address of this KMS in the ConfigMap rook-ceph-csi-kms-config (vaultAddress or VAULT_ADDR): <service>.<namespace>.svc for one in the cluster. Then restart the CSI provisioner.'
   run:
-  - 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'
-  - '# when the address is corrected: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)'''
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'when the address is corrected'}
   seen: 'invalid encryption kms configuration: failed connecting to Vault: failed to get the authentication token: Put "https://vault.secrets.svc.cluster.local:8200/v1/auth/kubernetes/login": dial tcp: lookup vault.secrets.svc.cluster.local on 10.96.0.10:53: no such host'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/kms/vault.go
 - says: 'occurred while running modprobe args: [rbd]'
@@ -7078,9 +7361,9 @@ messages:
   cure: 'Run "modprobe rbd" on the node itself. If that works, write rbd into /etc/modules-load.d/ceph.conf, so that it is loaded at every start, and delete the pod of the node plugin. If the module does not exist, install the package with the further kernel modules (linux-modules-extra on Ubuntu) or another kernel (CONFIG_BLK_DEV_RBD): those of small boards and clouds often lack it. Until then use CephFS, which needs the module ceph.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
-  - 'modprobe rbd && echo rbd >> /etc/modules-load.d/ceph.conf  # on {node}'
-  - '# if the module does not exist, on Ubuntu: apt-get install linux-modules-extra-$(uname -r)  # on {node}'
-  - '# when the module is loaded: kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)'''
+  - {changes: 'modprobe rbd && echo rbd >> /etc/modules-load.d/ceph.conf', on: '{node}'}
+  - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'if the module does not exist, on Ubuntu'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'when the module is loaded'}
   seen: 'modprobe failed: an error (exit status 1) occurred while running modprobe args: [rbd]'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - says: 'ret=-31, Too many links{...}/.snap/'
@@ -7088,7 +7371,8 @@ messages:
   means: 'the CephFS volume already has as many snapshots as a folder may have (mds_max_snaps_per_dir, 100 if nothing else is set)'
   cure: 'Delete snapshots that nobody needs, and let the schedule keep fewer. If more are wanted, raise mds_max_snaps_per_dir by small steps; many snapshots make the MDS slower.'
   look: ['Setting mds_max_snaps_per_dir']
-  run: ['# if more are wanted, by a small step: kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_max_snaps_per_dir <number>']
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_max_snaps_per_dir <number>', if: 'if more are wanted, by a small step'}
   seen: 'rpc error: code = Internal desc = rados: ret=-31, Too many links: "error in mkdir /volumes/csi/csi-vol-1/.snap/csi-snap-101"'
   source: https://github.com/ceph/ceph/blob/main/src/common/options/mds.yaml.in
 failures:
@@ -7096,7 +7380,8 @@ failures:
   says: ['failed to review token']
   means: 'the sidecar may not review the controller''s token'
   cure: 'let the sidecar''s ServiceAccount create tokenreviews.authentication.k8s.io (Rook''s common.yaml of this release)'
-  run: ['# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml']
+  run:
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   seen: 'Connection failed: rpc error: code = Unknown desc = failed to review token tokenreviews is forbidden. Retrying attempt 2/3.'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
 - step: addons-connection
@@ -7127,7 +7412,8 @@ failures:
   says: ['failed to resolve endpoint']
   means: the pod that it names is gone
   cure: delete the CSIAddonsNode; the sidecar of the pod that runs now makes its own
-  run: ['# for the one whose pod is gone: kubectl -n {operator_ns} delete csiaddonsnode <name>']
+  run:
+  - {changes: 'kubectl -n {operator_ns} delete csiaddonsnode <name>', if: 'for the one whose pod is gone'}
   seen: 'failed to resolve endpoint "pod://csi-rbdplugin-x7k2p.rook-ceph:9070"'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
 - step: volume-call
@@ -7371,14 +7657,15 @@ objects:
   needed_by: every CSI pod in the layout of the ceph-csi-operator
   cure: 'Restart the Deployment ceph-csi-controller-manager, which writes it again. If it stays away, no ClientProfile is valid: restart rook-ceph-operator.'
   run:
-  - 'kubectl -n {operator_ns} rollout restart deploy/ceph-csi-controller-manager'
-  - '# if it stays away: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/ceph-csi-controller-manager'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if it stays away'}
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
 - object: ConfigMap rook-ceph-csi-config
   made_by: rook-ceph-operator, up to Rook 1.19
   needed_by: every CSI pod in the classic layout (csi-rbdplugin, csi-cephfsplugin and their provisioners)
   cure: Restart rook-ceph-operator, which writes it again with the monitors of each CephCluster.
-  run: ['kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   source: https://github.com/rook/rook/blob/v1.19.5/pkg/operator/ceph/csi/cluster_config.go
 - object: ConfigMap rook-ceph-operator-config
   made_by: the Helm chart rook-ceph, or operator.yaml
@@ -7395,9 +7682,9 @@ objects:
   needed_by: every CSI pod when encryption is turned on
   cure: Create it in the namespace of the operator with the key config.json and one entry for each encryptionKMSID, or turn encryption off.
   run:
-  - '# with an entry for each encryptionKMSID in the file: kubectl -n {operator_ns} create configmap rook-ceph-csi-kms-config --from-file=config.json=<file>'
-  - '# or if no volume is encrypted, up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_ENCRYPTION":"false"}}'''
-  - '# the same from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"encryption":null}}'''
+  - {changes: 'kubectl -n {operator_ns} create configmap rook-ceph-csi-kms-config --from-file=config.json=<file>', if: 'with an entry for each encryptionKMSID in the file'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_ENCRYPTION":"false"}}''', if: 'or if no volume is encrypted, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"encryption":null}}''', if: 'the same from Rook 1.20'}
   source: https://github.com/rook/rook/issues/11454
 - object: ConfigMap csi-kms-connection-details
   made_by: 'you: nothing creates it'
@@ -7408,19 +7695,22 @@ objects:
   made_by: the chart of ceph-csi, or you with kms-config.yaml of its manifests
   needed_by: every pod of drivers that were installed without Rook, encryption or not
   cure: 'Create it beside ceph-csi-config, empty if no volume is encrypted. The pods then start by themselves.'
-  run: ['# if no volume is encrypted: kubectl -n {object_ns} create configmap ceph-csi-encryption-kms-config --from-literal=''config.json={ }''']
+  run:
+  - {changes: 'kubectl -n {object_ns} create configmap ceph-csi-encryption-kms-config --from-literal=''config.json={ }''', if: 'if no volume is encrypted'}
   source: https://github.com/ceph/ceph-csi/issues/834
 - object: ConfigMap ceph-config
   made_by: the chart of ceph-csi, or you with ceph-conf.yaml of its manifests
   needed_by: every pod of drivers that were installed without Rook, as their /etc/ceph
   cure: 'Apply ceph-conf.yaml of the release of ceph-csi that runs, in the namespace of the drivers. The pods then start by themselves.'
-  run: ['# in the release of ceph-csi that runs: kubectl -n {object_ns} apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/examples/ceph-conf.yaml']
+  run:
+  - {changes: 'kubectl -n {object_ns} apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/examples/ceph-conf.yaml', if: 'in the release of ceph-csi that runs'}
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/deploy/ceph-conf.yaml
 - object: ConfigMap rook-ceph-csi-mapping-config
   made_by: rook-ceph-operator, up to Rook 1.19
   needed_by: CSI provisioners of the classic layout, for mirrored volumes
   cure: Restart rook-ceph-operator, which writes it again.
-  run: ['kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   source: https://github.com/rook/rook/blob/v1.19.5/pkg/operator/ceph/csi/spec.go
 
 # Secrets
@@ -7428,25 +7718,29 @@ objects:
   made_by: rook-ceph-operator, when the monitors have quorum; for an external cluster the import script
   needed_by: creating, deleting and enlarging RBD volumes
   cure: 'Restart rook-ceph-operator, which writes it again. For an external cluster run the import script again. With spec.csi.skipUserCreation: true you must create it yourself.'
-  run: ['# unless the cluster is external or has skipUserCreation: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external or has skipUserCreation'}
   source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/csi/secrets.go
 - object: Secret rook-csi-rbd-node
   made_by: rook-ceph-operator, when the monitors have quorum; for an external cluster the import script
   needed_by: mounting RBD volumes on nodes
   cure: 'Restart rook-ceph-operator, which writes it again. For an external cluster run the import script again. With spec.csi.skipUserCreation: true you must create it yourself.'
-  run: ['# unless the cluster is external or has skipUserCreation: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external or has skipUserCreation'}
   source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/csi/secrets.go
 - object: Secret rook-csi-cephfs-provisioner
   made_by: rook-ceph-operator, when the monitors have quorum; for an external cluster the import script
   needed_by: creating, deleting and enlarging CephFS volumes
   cure: 'Restart rook-ceph-operator, which writes it again. For an external cluster run the import script again. With spec.csi.skipUserCreation: true you must create it yourself.'
-  run: ['# unless the cluster is external or has skipUserCreation: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external or has skipUserCreation'}
   source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/csi/secrets.go
 - object: Secret rook-csi-cephfs-node
   made_by: rook-ceph-operator, when the monitors have quorum; for an external cluster the import script
   needed_by: mounting CephFS volumes on nodes
   cure: 'Restart rook-ceph-operator, which writes it again. For an external cluster run the import script again. With spec.csi.skipUserCreation: true you must create it yourself.'
-  run: ['# unless the cluster is external or has skipUserCreation: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external or has skipUserCreation'}
   source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/csi/secrets.go
 
 # Accounts and rights
@@ -7455,71 +7749,76 @@ objects:
   needed_by: 'the controller pods of the CSI drivers (*-ctrlplugin)'
   cure: 'Install the chart ceph-csi-drivers with Rook''s values in the namespace of the operator, or apply csi-operator.yaml of your release. The pods follow by themselves.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
   source: https://github.com/rook/rook/blob/master/Documentation/Upgrade/rook-upgrade.md
 - object: 'ServiceAccount *-nodeplugin-sa'
   made_by: the Helm chart ceph-csi-drivers since Rook 1.20, or csi-operator.yaml
   needed_by: 'the node pods of the CSI drivers (*-nodeplugin)'
   cure: 'Install the chart ceph-csi-drivers with Rook''s values in the namespace of the operator, or apply csi-operator.yaml of your release. The pods follow by themselves.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
   source: https://github.com/rook/rook/blob/master/Documentation/Upgrade/rook-upgrade.md
 - object: ServiceAccount ceph-csi-controller-manager
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: the ceph-csi-operator itself
   cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your release.'
-  run: ['# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml']
+  run:
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
 - object: 'ServiceAccount rook-csi-*-provisioner-sa'
   made_by: common.yaml or the Helm chart rook-ceph, up to Rook 1.19
   needed_by: the provisioner pods of the classic layout
   cure: Apply common.yaml of your release, or upgrade the chart rook-ceph.
-  run: ['# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml']
+  run:
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.19.5/deploy/examples/common.yaml
 - object: 'ServiceAccount rook-csi-*-plugin-sa'
   made_by: common.yaml or the Helm chart rook-ceph, up to Rook 1.19
   needed_by: the node plugin pods of the classic layout
   cure: Apply common.yaml of your release, or upgrade the chart rook-ceph.
-  run: ['# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml']
+  run:
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.19.5/deploy/examples/common.yaml
 - object: 'ClusterRole *-ctrlplugin-cr'
   made_by: the Helm chart ceph-csi-drivers since Rook 1.20, or csi-operator.yaml
   needed_by: the rights of provisioner, attacher, resizer and snapshotter
   cure: 'Install the chart ceph-csi-drivers with Rook''s values, or apply csi-operator.yaml of your release; then restart the controller pods.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
-  - '# then: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)'''
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
 - object: 'ClusterRole *-nodeplugin-cr'
   made_by: the Helm chart ceph-csi-drivers since Rook 1.20, or csi-operator.yaml
   needed_by: the rights of the node plugins
   cure: 'Install the chart ceph-csi-drivers with Rook''s values, or apply csi-operator.yaml of your release.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
 - object: ClusterRole ceph-csi-manager-role
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: the rights of the ceph-csi-operator
   cure: Upgrade the chart rook-ceph, or apply csi-operator.yaml of your release.
-  run: ['# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml']
+  run:
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
 - object: 'ClusterRole *-external-provisioner-runner'
   made_by: common.yaml or the Helm chart rook-ceph, up to Rook 1.19
   needed_by: the rights of provisioner, attacher, resizer and snapshotter in the classic layout
   cure: Apply common.yaml of your release, or upgrade the chart rook-ceph; then restart the provisioner pods.
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml'
-  - '# then: kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)'''
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then'}
   source: https://github.com/rook/rook/blob/v1.19.5/deploy/examples/common.yaml
 - object: 'ClusterRole *-csi-nodeplugin'
   made_by: common.yaml or the Helm chart rook-ceph, up to Rook 1.19
   needed_by: the rights of the node plugins in the classic layout
   cure: Apply common.yaml of your release, or upgrade the chart rook-ceph.
-  run: ['# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml']
+  run:
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.19.5/deploy/examples/common.yaml
 - object: SecurityContextConstraints rook-ceph-csi
   made_by: operator-openshift.yaml or the Helm chart
@@ -7532,78 +7831,81 @@ objects:
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: the ceph-csi-operator, which deploys a CSI driver for each Driver
   cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your release.'
-  run: ['# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml']
+  run:
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
 - object: CustomResourceDefinition operatorconfigs.csi.ceph.io
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: the ceph-csi-operator, for the defaults of all drivers
   cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your release.'
-  run: ['# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml']
+  run:
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
 - object: CustomResourceDefinition cephconnections.csi.ceph.io
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: rook-ceph-operator, which writes the monitor addresses there
   cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your release; then restart rook-ceph-operator.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# when the CRD is there: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the CRD is there'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
 - object: CustomResourceDefinition clientprofiles.csi.ceph.io
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: rook-ceph-operator, which writes a clusterID for the CSI drivers there
   cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your release; then restart rook-ceph-operator.'
   run:
-  - '# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml'
-  - '# when the CRD is there: kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the CRD is there'}
   source: https://github.com/rook/rook/issues/18094
 - object: CustomResourceDefinition clientprofilemappings.csi.ceph.io
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: mirrored volumes, to map the numbers of pools and clusters
   cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your release.'
-  run: ['# with Rook in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml']
+  run:
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
 - object: 'CustomResourceDefinition volumesnapshot*.snapshot.storage.k8s.io'
   made_by: the Kubernetes distribution, or you from kubernetes-csi/external-snapshotter; Rook does not bring it
   needed_by: the container csi-snapshotter and every VolumeSnapshot
   cure: Apply client/config/crd and deploy/kubernetes/snapshot-controller of kubernetes-csi/external-snapshotter.
   run:
-  - '# in the release of the image csi-snapshotter: kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>'''
-  - '# then: kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>'''
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the release of the image csi-snapshotter'}
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'then'}
   source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-csi-common-issues.md
 - object: 'CustomResourceDefinition volumegroupsnapshot*.groupsnapshot.storage.k8s.io'
   made_by: the Kubernetes distribution, or you from kubernetes-csi/external-snapshotter; Rook does not bring it
   needed_by: the container csi-snapshotter when snapshots of volume groups are turned on
   cure: 'Apply client/config/crd of kubernetes-csi/external-snapshotter, or set snapshotPolicy: volumeSnapshot (Rook 1.19 and earlier: CSI_ENABLE_VOLUME_GROUP_SNAPSHOT "false").'
   run:
-  - '# in the release of the image csi-snapshotter: kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>'''
-  - '# or without group snapshots, up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_VOLUME_GROUP_SNAPSHOT":"false"}}'''
-  - '# the same from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"snapshotPolicy":"volumeSnapshot"}}'''
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the release of the image csi-snapshotter'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_VOLUME_GROUP_SNAPSHOT":"false"}}''', if: 'or without group snapshots, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"snapshotPolicy":"volumeSnapshot"}}''', if: 'the same from Rook 1.20'}
   source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-volume-group-snapshot.md
 - object: CustomResourceDefinition csiaddonsnodes.csiaddons.openshift.io
   made_by: you, with the CSI-Addons controller
   needed_by: the container csi-addons in the CSI pods
   cure: 'Install the CSI-Addons controller and its CRDs, or turn the container off with deployCsiAddons: false (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS "false").'
   run:
-  - '# in the release of the containers csi-addons: kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/crds.yaml'
-  - '# then, if there is no controller: kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/rbac.yaml -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/setup-controller.yaml'
-  - '# or without CSI-Addons, up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}'''
-  - '# the same from Rook 1.20: kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":false}}'''
+  - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/crds.yaml', if: 'in the release of the containers csi-addons'}
+  - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/rbac.yaml -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/setup-controller.yaml', if: 'then, if there is no controller'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'or without CSI-Addons, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":false}}''', if: 'the same from Rook 1.20'}
   source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-drivers.md
 - object: CustomResourceDefinition networkfences.csiaddons.openshift.io
   made_by: you, with the CSI-Addons controller
   needed_by: fencing of lost nodes
   cure: Install the CSI-Addons controller and its CRDs.
   run:
-  - '# in the release of the containers csi-addons: kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/crds.yaml'
-  - '# then, if there is no controller: kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/rbac.yaml -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/setup-controller.yaml'
+  - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/crds.yaml', if: 'in the release of the containers csi-addons'}
+  - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/rbac.yaml -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/setup-controller.yaml', if: 'then, if there is no controller'}
   source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-drivers.md
 - object: 'CustomResourceDefinition volumereplication*.replication.storage.openshift.io'
   made_by: you, with the CSI-Addons controller
   needed_by: moving mirrored volumes between sites
   cure: Install the CSI-Addons controller and its CRDs.
   run:
-  - '# in the release of the containers csi-addons: kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/crds.yaml'
-  - '# then, if there is no controller: kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/rbac.yaml -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/setup-controller.yaml'
+  - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/crds.yaml', if: 'in the release of the containers csi-addons'}
+  - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/rbac.yaml -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/setup-controller.yaml', if: 'then, if there is no controller'}
   source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-drivers.md
 
 # Drivers and classes
@@ -7612,52 +7914,54 @@ objects:
   needed_by: attaching and mounting RBD volumes
   cure: 'Look whether the Driver exists; if not, install the chart ceph-csi-drivers or apply the Drivers in operator.yaml (Rook 1.19 and earlier: set ROOK_CSI_ENABLE_RBD "true").'
   run:
-  - '# up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_RBD":"true"}}'''
-  - '# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_RBD":"true"}}''', if: 'up to Rook 1.19'}
+  - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/driver_controller.go
 - object: 'CSIDriver *.cephfs.csi.ceph.com'
   made_by: the ceph-csi-operator from the Driver of that name; rook-ceph-operator in the classic layout
   needed_by: attaching and mounting CephFS volumes
   cure: 'Look whether the Driver exists; if not, install the chart ceph-csi-drivers or apply the Drivers in operator.yaml (Rook 1.19 and earlier: set ROOK_CSI_ENABLE_CEPHFS "true").'
   run:
-  - '# up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_CEPHFS":"true"}}'''
-  - '# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com'
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_CEPHFS":"true"}}''', if: 'up to Rook 1.19'}
+  - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
   source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/driver_controller.go
 - object: 'CSIDriver *.nfs.csi.ceph.com'
   made_by: the ceph-csi-operator from the Driver of that name; rook-ceph-operator in the classic layout
   needed_by: attaching and mounting NFS volumes; off by default
   cure: 'Apply deploy/examples/csi/nfs/driver.yaml, or set drivers.nfs.enabled: true in the chart ceph-csi-drivers (Rook 1.19 and earlier: ROOK_CSI_ENABLE_NFS "true").'
   run:
-  - '# up to Rook 1.19: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_NFS":"true"}}'''
-  - '# from Rook 1.20, in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi/nfs/driver.yaml'
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_NFS":"true"}}''', if: 'up to Rook 1.19'}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi/nfs/driver.yaml', if: 'from Rook 1.20, in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Ceph-CSI/csi-configuration.md
 - object: 'CSIDriver *.nvmeof.csi.ceph.com'
   made_by: the ceph-csi-operator from the Driver of that name
   needed_by: attaching and mounting NVMe-oF volumes; off by default
   cure: 'Apply deploy/examples/csi/nvmeof/driver.yaml, or set drivers.nvmeof.enabled: true in the chart ceph-csi-drivers.'
-  run: ['# from Rook 1.20, in the namespace rook-ceph, without Helm: kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi/nvmeof/driver.yaml']
+  run:
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi/nvmeof/driver.yaml', if: 'from Rook 1.20, in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml
 - object: OperatorConfig ceph-csi-operator-config
   made_by: the Helm chart ceph-csi-drivers or operator.yaml since Rook 1.20, rook-ceph-operator in 1.18 and 1.19
   needed_by: the ceph-csi-operator, for the defaults of all drivers
   cure: 'Install the chart ceph-csi-drivers with Rook''s values, or apply this object from operator.yaml of your release.'
-  run: ['# with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses: helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com']
+  run:
+  - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/operator.yaml
 - object: StorageClass rook-ceph-block
   made_by: you, from deploy/examples/csi/rbd/storageclass.yaml
   needed_by: claims that name it
   cure: Apply the example after setting clusterID, the namespaces of the secrets and the provisioner prefix to your namespaces. The Helm chart calls its class ceph-block.
   run:
-  - 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi/rbd/storageclass.yaml > rook-ceph-block.yaml'
-  - '# with your namespaces in the file, and without its CephBlockPool if you have a pool: kubectl create -f rook-ceph-block.yaml'
+  - {reads: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi/rbd/storageclass.yaml > rook-ceph-block.yaml'}
+  - {changes: 'kubectl create -f rook-ceph-block.yaml', if: 'with your namespaces in the file, and without its CephBlockPool if you have a pool'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi/rbd/storageclass.yaml
 - object: StorageClass rook-cephfs
   made_by: you, from deploy/examples/csi/cephfs/storageclass.yaml
   needed_by: claims that name it
   cure: Apply the example after setting clusterID, fsName, pool and the namespaces to yours. The Helm chart calls its class ceph-filesystem.
   run:
-  - 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi/cephfs/storageclass.yaml > rook-cephfs.yaml'
-  - '# with your clusterID, fsName, pool and namespaces in the file: kubectl create -f rook-cephfs.yaml'
+  - {reads: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi/cephfs/storageclass.yaml > rook-cephfs.yaml'}
+  - {changes: 'kubectl create -f rook-cephfs.yaml', if: 'with your clusterID, fsName, pool and namespaces in the file'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi/cephfs/storageclass.yaml
 - object: StorageClass ceph-block
   made_by: 'the Helm chart rook-ceph-cluster (cephBlockPools[].storageClass)'
@@ -7674,16 +7978,16 @@ objects:
   needed_by: snapshots of RBD volumes
   cure: 'Apply the example after setting driver, clusterID and the namespace of the secret to yours. In the Helm chart rook-ceph-cluster set cephBlockPoolsVolumeSnapshotClass.enabled: true.'
   run:
-  - 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi/rbd/snapshotclass.yaml > snapshotclass.yaml'
-  - '# with your driver, clusterID and namespace in the file: kubectl create -f snapshotclass.yaml'
+  - {reads: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi/rbd/snapshotclass.yaml > snapshotclass.yaml'}
+  - {changes: 'kubectl create -f snapshotclass.yaml', if: 'with your driver, clusterID and namespace in the file'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi/rbd/snapshotclass.yaml
 - object: VolumeSnapshotClass csi-cephfsplugin-snapclass
   made_by: you, from deploy/examples/csi/cephfs/snapshotclass.yaml
   needed_by: snapshots of CephFS volumes
   cure: 'Apply the example after setting driver, clusterID and the namespace of the secret to yours. In the Helm chart rook-ceph-cluster set cephFileSystemVolumeSnapshotClass.enabled: true.'
   run:
-  - 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi/cephfs/snapshotclass.yaml > snapshotclass.yaml'
-  - '# with your driver, clusterID and namespace in the file: kubectl create -f snapshotclass.yaml'
+  - {reads: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi/cephfs/snapshotclass.yaml > snapshotclass.yaml'}
+  - {changes: 'kubectl create -f snapshotclass.yaml', if: 'with your driver, clusterID and namespace in the file'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi/cephfs/snapshotclass.yaml
 
 settings:
@@ -8042,7 +8346,8 @@ faults:
   explains: [CSI012]
   means: 'CephFS volumes are still attached to nodes although CSI_CEPHFS_ATTACH_REQUIRED is false, as Rook does not hand this setting to the CSI operator'
   cure: 'Upgrade Rook to 1.20, and set spec.attachRequired of the Driver for CephFS to false. Rook 1.19 and earlier take such a change of the Driver back; there only ROOK_USE_CSI_OPERATOR "false" in the ConfigMap rook-ceph-operator-config makes the setting work.'
-  run: ['# until the upgrade (all CSI pods are replaced): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''']
+  run:
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'until the upgrade (all CSI pods are replaced)'}
   source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
 - fault: csi-rbd-fs-group-policy-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
@@ -8050,7 +8355,8 @@ faults:
   explains: [CSI021]
   means: 'the kubelet still changes the owner of all files in RBD volumes although CSI_RBD_FSGROUPPOLICY says otherwise, as Rook always tells the CSI operator File'
   cure: 'Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for RBD. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly.'
-  run: ['# until the upgrade, for each workload that starts slowly: kubectl -n <namespace> patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}''', if: 'until the upgrade, for each workload that starts slowly'}
   source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
 - fault: csi-cephfs-fs-group-policy-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
@@ -8058,7 +8364,8 @@ faults:
   explains: [CSI021]
   means: 'the kubelet still changes the owner of all files in CephFS volumes although CSI_CEPHFS_FSGROUPPOLICY says otherwise, as Rook always tells the CSI operator File'
   cure: 'Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for CephFS. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly.'
-  run: ['# until the upgrade, for each workload that starts slowly: kubectl -n <namespace> patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}''']
+  run:
+  - {changes: 'kubectl -n <namespace> patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}''', if: 'until the upgrade, for each workload that starts slowly'}
   source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
 - fault: csi-cross-namespace-source-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
@@ -8066,7 +8373,8 @@ faults:
   explains: [CSI010]
   means: 'claims cannot be made from sources in other namespaces although CSI_ENABLE_CROSS_NAMESPACE_VOLUME_DATA_SOURCE is true, as Rook does not hand this setting to the CSI operator'
   cure: 'Upgrade Rook to 1.20, and give the provisioner --feature-gates=CrossNamespaceVolumeDataSource=true with spec.controllerPlugin.containerExtraArgs of the Drivers. Until then make the copy in the namespace of its source, or set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config.'
-  run: ['# until the upgrade (all CSI pods are replaced): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''']
+  run:
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'until the upgrade (all CSI pods are replaced)'}
   source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
 - fault: csi-rbd-plugin-tolerations-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
@@ -8074,7 +8382,8 @@ faults:
   explains: [CSI006, CSI011]
   means: 'no RBD node plugin runs on tainted nodes although CSI_RBD_PLUGIN_TOLERATIONS is set, as Rook hands only CSI_PLUGIN_TOLERATIONS to the CSI operator'
   cure: 'Put the tolerations into CSI_PLUGIN_TOLERATIONS of the ConfigMap rook-ceph-operator-config, which counts for all drivers. From Rook 1.20 on set spec.nodePlugin.tolerations of the Driver.'
-  run: ['kubectl -n {operator_ns} edit configmap rook-ceph-operator-config']
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
 - fault: csi-cephfs-plugin-tolerations-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
@@ -8082,7 +8391,8 @@ faults:
   explains: [CSI006, CSI011]
   means: 'no CephFS node plugin runs on tainted nodes although CSI_CEPHFS_PLUGIN_TOLERATIONS is set, as Rook hands only CSI_PLUGIN_TOLERATIONS to the CSI operator'
   cure: 'Put the tolerations into CSI_PLUGIN_TOLERATIONS of the ConfigMap rook-ceph-operator-config, which counts for all drivers. From Rook 1.20 on set spec.nodePlugin.tolerations of the Driver.'
-  run: ['kubectl -n {operator_ns} edit configmap rook-ceph-operator-config']
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
 - fault: csi-node-affinity-ignored
   releases: 'rook >=1.16.0, rook <1.19.1'
@@ -8098,8 +8408,8 @@ faults:
   means: 'the RBD node plugin lacks the volumes of CSI_RBD_PLUGIN_VOLUME, as Rook before 1.18.3 does not hand them to the CSI operator'
   cure: 'Upgrade Rook to 1.18.3 or later. Until then set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
   run:
-  - '# on Rook 1.18, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11'
-  - '# or until the upgrade (all CSI pods are replaced): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}'''
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade (all CSI pods are replaced)'}
   source: https://github.com/rook/rook/pull/16395
 - fault: csi-cephfs-plugin-volumes-ignored
   releases: 'rook >=1.16.0, rook <1.18.3'
@@ -8108,8 +8418,8 @@ faults:
   means: 'the CephFS node plugin lacks the volumes of CSI_CEPHFS_PLUGIN_VOLUME, as Rook before 1.18.3 does not hand them to the CSI operator'
   cure: 'Upgrade Rook to 1.18.3 or later. Until then set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
   run:
-  - '# on Rook 1.18, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11'
-  - '# or until the upgrade (all CSI pods are replaced): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}'''
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade (all CSI pods are replaced)'}
   source: https://github.com/rook/rook/pull/16395
 - fault: csi-enforced-host-network-ignored
   releases: 'rook >=1.16.0, rook <1.18.2'
@@ -8118,8 +8428,8 @@ faults:
   means: 'the CSI provisioners run on the pod network although ROOK_ENFORCE_HOST_NETWORK is true, as Rook before 1.18.2 does not tell the CSI operator'
   cure: 'Upgrade Rook to 1.18.2 or later. Until then set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
   run:
-  - '# on Rook 1.18, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11'
-  - '# or until the upgrade (all CSI pods are replaced): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}'''
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade (all CSI pods are replaced)'}
   source: https://github.com/rook/rook/pull/16462
 - fault: csi-enforced-host-network-lost
   releases: 'rook >=1.19.1, rook <1.20.0'
@@ -8127,7 +8437,8 @@ faults:
   explains: [CSI002, CSI010]
   means: 'the CSI provisioners run on the pod network although ROOK_ENFORCE_HOST_NETWORK is true, as Rook 1.19 says so only in the OperatorConfig, from where the CSI operator does not take it'
   cure: 'Upgrade Rook to 1.20, and set spec.controllerPlugin.hostNetwork of each Driver to true. Until then set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
-  run: ['# until the upgrade (all CSI pods are replaced): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''']
+  run:
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'until the upgrade (all CSI pods are replaced)'}
   source: https://github.com/ceph/ceph-csi-operator/blob/v0.6.0/internal/controller/driver_controller.go
 - fault: csi-mons-asked-at-disabled-port
   releases: 'rook >=1.16.0, rook <1.18.5'
@@ -8136,8 +8447,8 @@ faults:
   means: 'the CSI drivers ask the monitors at port 6789, which requireMsgr2 has switched off, as Rook before 1.18.5 writes the old port into the CephConnection'
   cure: 'Upgrade Rook to 1.18.5 or later. Until then set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again, and gives them the right port.'
   run:
-  - '# on Rook 1.18, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11'
-  - '# or until the upgrade (all CSI pods are replaced): kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}'''
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade (all CSI pods are replaced)'}
   source: https://github.com/rook/rook/commit/76a7132c56d0beba3696cf6a044f2c96c081c7f1
 - fault: csi-cephfs-mount-options-garbled
   releases: 'rook >=1.16.0, rook <1.18.9'
@@ -8146,8 +8457,8 @@ faults:
   means: 'CephFS is mounted with garbled options, as Rook before 1.18.9 cuts kernelMountOptions of the CephCluster off at the second equals sign'
   cure: 'Upgrade Rook to 1.18.9 or later. Until then leave only one option with an equals sign in spec.csi.cephfs.kernelMountOptions of the CephCluster, and keep ms_mode if the network is encrypted.'
   run:
-  - '# on Rook 1.18, without Helm: kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11'
-  - '# until then, to keep only ms_mode: kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=<mode>"}}}}'''
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=<mode>"}}}}''', if: 'until then, to keep only ms_mode'}
   source: https://github.com/rook/rook/commit/acf9ad8995be97e45b76f4ff6a6eb87e6aeffa53
 - fault: csi-provisioner-cannot-resolve-kms
   releases: 'rook >=1.18.2, rook <1.19.1'
@@ -8156,8 +8467,8 @@ faults:
   means: 'the CSI provisioner cannot resolve the Service of the KMS, as it runs on the host network with the DNS of the node, so no encrypted volume can be made'
   cure: 'Give the KMS by an address that the nodes can resolve. Or upgrade Rook to 1.20, whose ceph-csi-operator 1.0 uses the DNS of the cluster there. If pods reach Ceph without the host network, ROOK_ENFORCE_HOST_NETWORK can go instead.'
   run:
-  - '# to give an address that the nodes can resolve: kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'
-  - '# or if pods reach Ceph without the host network: kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"false"}}'''
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'to give an address that the nodes can resolve'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"false"}}''', if: 'or if pods reach Ceph without the host network'}
   source: https://github.com/ceph/ceph-csi-operator/commit/26a2600ccdcbd34532de0c1427c71ad42b3453c3
 - fault: csi-fuse-mounts-not-restored
   releases: 'rook >=1.16.0, rook <1.18.0'
@@ -8165,7 +8476,8 @@ faults:
   explains: [CSI024]
   means: 'CephFS volumes that ceph-fuse mounts stay broken after a restart of the node plugin, as ceph-csi-operator before 0.3.0 gives it no place to remember them'
   cure: 'Upgrade Rook to 1.18 or later. Until then restart the pods that use such volumes after each restart of the node plugin, or use a StorageClass with the kernel client.'
-  run: ['# after each restart of the node plugin, for the pods that use such volumes: kubectl -n <namespace> delete pod <pods>']
+  run:
+  - {disrupts: 'kubectl -n <namespace> delete pod <pods>', if: 'after each restart of the node plugin, for the pods that use such volumes'}
   source: https://github.com/ceph/ceph-csi-operator/commit/c9625fd140e42c7839ecd83ecdda978d69947fcb
 normal:
 - 'unable to get monitor info from DNS SRV with service name: ceph-mon'

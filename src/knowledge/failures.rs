@@ -72,7 +72,7 @@ pub struct Failure {
     pub name: String,
     means: Sentence,
     cure: Sentence,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "super::run::deserialize")]
     pub run: Vec<Sentence>,
     /// The field of the pod that it is about.
     #[serde(default)]

@@ -6,6 +6,7 @@ use std::sync::OnceLock;
 use regex::bytes::{Captures, Regex, RegexBuilder};
 use serde::{Deserialize, Deserializer};
 
+use super::run::Declaration;
 use crate::lang::{Arg, Text};
 
 /// The words that stood in the places of a pattern, by the names of the places.
@@ -134,18 +135,23 @@ pub struct Sentence {
     /// With `{}` for each place, as a [`Text`] has it.
     template: String,
     pub names: Vec<String>,
+    /// Where each place begins in the template. A command may have a `{}` of its own, in JSON or for `find`.
+    places: Vec<usize>,
+    /// Set if it is a command of a `run` list.
+    pub(super) declaration: Option<Box<Declaration>>,
 }
 
 impl Sentence {
     fn new(text: &str) -> Self {
         let mut template = String::new();
-        let mut names = Vec::new();
+        let (mut names, mut places) = (Vec::new(), Vec::new());
         let mut rest = text.trim().trim_end_matches('.');
         while let Some((before, after)) = rest.split_once('{') {
             template.push_str(before);
             let place = after.split_once('}').filter(|(name, _)| is_name(name));
             match place {
                 Some((name, after)) => {
+                    places.push(template.len());
                     template.push_str("{}");
                     names.push(name.to_owned());
                     rest = after;
@@ -157,7 +163,7 @@ impl Sentence {
             }
         }
         template.push_str(rest);
-        Self { template, names }
+        Self { template, names, places, declaration: None }
     }
 
     /// As the catalogue of a language knows it.
@@ -172,10 +178,11 @@ impl Sentence {
     }
 
     /// As a command, which is the same in every language, and the first word that is not known for it.
-    fn command(&self, words: &Words) -> (String, Option<String>) {
-        let mut parts = self.template.split("{}");
-        let (mut command, mut open) = (parts.next().unwrap_or_default().to_owned(), None);
-        for (name, part) in self.names.iter().zip(parts) {
+    pub(super) fn command(&self, words: &Words) -> (String, Option<String>) {
+        let (mut command, mut open, mut copied) = (String::new(), None, 0);
+        for (name, &place) in self.names.iter().zip(&self.places) {
+            command.push_str(&self.template[copied..place]);
+            copied = place + "{}".len();
             match words.get(name).filter(|word| is_plain(word)) {
                 Some(word) => command.push_str(word),
                 None => {
@@ -183,25 +190,9 @@ impl Sentence {
                     open.get_or_insert_with(|| format!("<{name}>"));
                 }
             }
-            command.push_str(part);
         }
-        (command, open)
+        (command + &self.template[copied..], open)
     }
-}
-
-/// Commands that may be pasted together. One that lacks a word is a remark, and so are those after it, which may rely on it.
-pub fn commands(run: &[Sentence], words: &Words) -> Vec<String> {
-    let mut waits = false;
-    let commands = run.iter().map(|run| match run.command(words) {
-        (remark, _) if remark.starts_with('#') => remark,
-        (command, Some(open)) => {
-            waits = true;
-            format!("# fill in {open}: {command}")
-        }
-        (command, None) if waits => format!("# after that: {command}"),
-        (command, None) => command,
-    });
-    commands.collect()
 }
 
 /// A name of a place; braces also stand in JSON and in templates of kubectl.
@@ -249,22 +240,8 @@ mod tests {
     }
 
     #[test]
-    fn a_command_that_lacks_a_word_is_a_remark() {
-        let run = ["kubectl -n {ns} get cm {name} -o jsonpath='{.data}' > a", "# if so: echo {name}", "rm b"];
-        let run = run.map(Sentence::new);
-        let mut words = Words::from([("ns".into(), "x".into())]);
-        let open = [
-            "# fill in <name>: kubectl -n x get cm <name> -o jsonpath='{.data}' > a",
-            "# if so: echo <name>",
-            "# after that: rm b",
-        ];
-        assert_eq!(commands(&run, &words), open);
-        words.insert("name".into(), "a;rm".into());
-        assert_eq!(commands(&run, &words), open);
-        words.insert("name".into(), "c".into());
-        assert_eq!(
-            commands(&run, &words),
-            ["kubectl -n x get cm c -o jsonpath='{.data}' > a", "# if so: echo c", "rm b"]
-        );
+    fn empty_braces_stay_in_a_command() {
+        let words = Words::from([("path".into(), "/a".into())]);
+        assert_eq!(Sentence::new("echo '{}' {path} {} +").command(&words), ("echo '{}' /a {} +".into(), None));
     }
 }

@@ -6,9 +6,10 @@ use serde_json::{Value, json};
 
 use super::seal::room;
 use crate::check::{FixKind, Severity};
-use crate::fix::runbook::changes;
+
 use crate::report::timeline::{chosen, folded};
-use crate::report::{CheckStatus, Document, Evidence, Finding, Report, Verdict, headline};
+use crate::report::{CheckStatus, Document, Evidence, Finding, Report, Step, Verdict, headline};
+use crate::shell::Effect;
 use crate::vitals::Vitals;
 use crate::why::{Answer, Subject};
 
@@ -52,6 +53,8 @@ struct Cause<'r> {
     commands: Vec<&'r str>,
     /// Those of them that change something.
     changing: Vec<&'r str>,
+    /// The same commands, each with its effect, its host and its precondition.
+    steps: Vec<&'r Step>,
     more_commands: usize,
     /// `auto`: `plan_fix` has a plan that the tool can apply.
     fix: FixKind,
@@ -158,6 +161,8 @@ fn cause<'r>(report: &'r Report, finding: &'r Finding) -> Cause<'r> {
     let commands: Vec<&str> = finding.remedy.commands.iter().map(String::as_str).collect();
     let more_commands = commands.len().saturating_sub(COMMANDS);
     let commands: Vec<&str> = commands.into_iter().take(COMMANDS).collect();
+    let steps: Vec<&Step> = finding.remedy.steps.iter().take(COMMANDS).collect();
+    let changing = commands.iter().zip(&steps).filter(|(_, step)| step.declaration.effect != Effect::Reads);
     Cause {
         finding: &finding.id,
         severity: finding.severity,
@@ -165,8 +170,9 @@ fn cause<'r>(report: &'r Report, finding: &'r Finding) -> Cause<'r> {
         cause: &finding.summary,
         evidence: finding.evidence.iter().take(QUOTES).map(quote).collect(),
         remedy: &finding.remedy.summary,
-        changing: commands.iter().copied().filter(|command| changes(command)).collect(),
+        changing: changing.map(|(line, _)| *line).collect(),
         commands,
+        steps,
         more_commands,
         fix: finding.remedy.fix,
         explains: below.len(),

@@ -10,7 +10,7 @@ use crate::check::{Severity, Text};
 use crate::clean::{SENTENCE, clean};
 use crate::exit::Exit;
 use crate::report::sarif::{document, escaped, level};
-use crate::report::{ApiVersion, FailOn};
+use crate::report::{self, ApiVersion, FailOn};
 
 /// What `-o json` prints.
 #[derive(Serialize)]
@@ -36,6 +36,7 @@ pub struct Document {
 struct Todo {
     summary: String,
     commands: Vec<String>,
+    steps: Vec<report::Step>,
 }
 
 #[derive(Serialize)]
@@ -75,7 +76,11 @@ impl Document {
             line: reason.spot.as_ref().map(|spot| spot.line),
             summary: english(&reason.summary),
         };
-        let todo = |step: &Step| Todo { summary: english(&step.text), commands: step.commands.clone() };
+        let todo = |step: &Step| Todo {
+            summary: english(&step.text),
+            commands: step.commands.clone(),
+            steps: step.declared.iter().map(report::Step::from).collect(),
+        };
         Self {
             api_version: ApiVersion::V1,
             kind: "Preflight",

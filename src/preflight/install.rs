@@ -19,6 +19,7 @@ use crate::objects::kube::{Meta, Namespace, Node, condition};
 use crate::objects::rook::{BlockPool, Filesystem};
 use crate::products::rook::minor;
 use crate::say;
+use crate::shell::Command;
 use crate::trace::Asking;
 
 /// What every daemon rests on.
@@ -196,12 +197,11 @@ fn of_nodes(nodes: &[Node], cluster: &Cluster, answer: &mut Answer) {
 /// What the API does not show.
 fn on_hosts() -> Step {
     let commands = [
-        "modprobe rbd && echo 'rbd: there'",
-        "command -v lvm || echo 'lvm2: missing; encrypted OSDs and metadata devices need it'",
-        "timedatectl show -p NTPSynchronized",
-        "ls -A /var/lib/rook 2>/dev/null   # dataDirHostPath: anything there is of an earlier cluster",
+        Command::changes("modprobe rbd && echo 'rbd: there'"),
+        Command::reads("command -v lvm || echo 'lvm2: missing; encrypted OSDs and metadata devices need it'"),
+        Command::reads("timedatectl show -p NTPSynchronized"),
+        Command::reads("ls -A /var/lib/rook 2>/dev/null").note("anything in dataDirHostPath is of an earlier cluster"),
+        Command::reads(LSBLK).note("a disk for an OSD has no FSTYPE and no partitions"),
     ];
-    let disks = format!("{LSBLK}    # a disk for an OSD has no FSTYPE and no partitions");
-    let commands = commands.map(str::to_owned).into_iter().chain([disks]);
-    Step::new(say!("look at what only the hosts know, on each of them as root"), commands)
+    Step::new(say!("look at what only the hosts know, on each of them as root"), commands.map(|it| it.on("each host")))
 }

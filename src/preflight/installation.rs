@@ -12,7 +12,7 @@ use crate::objects::kube::{Deployment, Meta};
 use crate::objects::rook::CephCluster;
 use crate::products::{ceph_csi, rook};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// From this Rook on the CSI drivers have a chart of their own.
 const DRIVERS_CHART: (u32, u32) = (1, 20);
@@ -59,10 +59,10 @@ fn in_git(what: Text, tool: &str) -> Step {
     Step::new(say!("{}, in Git: {} would revert a change made in the cluster", what, tool), [])
 }
 
-/// Commented out, because the release may be of the user's own chart, which this command would replace.
-fn cluster_chart(release: &str, ns: &str, version: &str, image: &str) -> String {
-    let command = rook::upgrade_cluster_chart(release, ns, version, image);
-    format!("# if the release {release} is of the chart rook-ceph-cluster: {command}")
+/// Has a precondition, because the release may be of the user's own chart, which this command would replace.
+fn cluster_chart(release: &str, ns: &str, version: &str, image: &str) -> Command {
+    Command::disrupts(rook::upgrade_cluster_chart(release, ns, version, image))
+        .when(format!("if the release {release} is of the chart rook-ceph-cluster"))
 }
 
 impl Installation<'_> {
@@ -72,7 +72,7 @@ impl Installation<'_> {
         let mut steps = match manager(&self.operator.metadata) {
             Manager::GitOps(tool) => vec![in_git(what, &tool)],
             Manager::Helm { release, ns } => {
-                let operator = Step::new(what, [rook::upgrade_chart(release, ns, target)]);
+                let operator = Step::new(what, [Command::disrupts(rook::upgrade_chart(release, ns, target))]);
                 [operator].into_iter().chain(self.drivers_chart(target)).collect()
             }
             Manager::Nobody => vec![Step::new(what, self.manifests(target))],
@@ -95,30 +95,34 @@ impl Installation<'_> {
             return None;
         }
         let ns = &self.cluster.operator_ns;
-        let install = ceph_csi::install_named_drivers(ns, target, &self.drivers);
+        let install = Command::disrupts(ceph_csi::install_named_drivers(ns, target, &self.drivers));
         Some(if self.operator.image_tag().is_some_and(has_chart) {
-            let install = format!("# if that release does not exist: {install}");
-            Step::new(say!("upgrade the chart ceph-csi-drivers"), [ceph_csi::upgrade_drivers(ns), install])
+            let upgrade = Command::disrupts(ceph_csi::upgrade_drivers(ns));
+            Step::new(
+                say!("upgrade the chart ceph-csi-drivers"),
+                [upgrade, install.when("if that release does not exist")],
+            )
         } else {
             Step::new(
                 say!(
                     "install the chart ceph-csi-drivers, with your CSI settings and the driver names that your StorageClasses use"
                 ),
-                [format!("# when you have compared these values with yours: {install}")],
+                [install.when("when you have compared these values with yours")],
             )
         })
     }
 
-    fn manifests(&self, target: &str) -> Vec<String> {
+    fn manifests(&self, target: &str) -> Vec<Command> {
         let (ns, operator_ns) = (&self.cluster.ns, &self.cluster.operator_ns);
-        let mut commands = rook::apply(target, ns, operator_ns);
-        commands.extend(self.has_monitoring.then(|| rook::apply_file(rook::MONITORING_RBAC, target, ns, operator_ns)));
+        let mut applies = rook::apply(target, ns, operator_ns);
+        applies.extend(self.has_monitoring.then(|| rook::apply_file(rook::MONITORING_RBAC, target, ns, operator_ns)));
         let image =
             self.operator.spec.template.spec.containers.first().map_or("", |container| container.image.as_str());
         let name = image.split('@').next().unwrap_or_default().rsplit_once(':').map_or(image, |(name, _)| name);
         let image = quoted(&format!("{name}:{target}"));
-        commands.push(format!("kubectl -n {operator_ns} set image deployment/{OPERATOR} {OPERATOR}={image}"));
-        commands
+        let set_image =
+            Command::disrupts(format!("kubectl -n {operator_ns} set image deployment/{OPERATOR} {OPERATOR}={image}"));
+        applies.into_iter().map(Command::changes).chain([set_image]).collect()
     }
 
     /// The CephCluster and then the toolbox. `rook` is the version of Rook that runs by then.
@@ -132,7 +136,12 @@ impl Installation<'_> {
             ),
             Manager::Nobody => {
                 let patch = format!(r#"{{"spec":{{"cephVersion":{{"image":"{image}"}}}}}}"#);
-                Step::new(what, [format!("kubectl -n {namespace} patch cephcluster {name} --type merge -p '{patch}'")])
+                Step::new(
+                    what,
+                    [Command::disrupts(format!(
+                        "kubectl -n {namespace} patch cephcluster {name} --type merge -p '{patch}'"
+                    ))],
+                )
             }
         };
         [cluster].into_iter().chain(self.upgrade_toolbox(image)).collect()
@@ -154,7 +163,10 @@ impl Installation<'_> {
             ),
             Manager::Nobody => {
                 let ns = &toolbox.metadata.namespace;
-                Step::new(what, [format!("kubectl -n {ns} set image deployment/{TOOLBOX} {TOOLBOX}={image}")])
+                Step::new(
+                    what,
+                    [Command::disrupts(format!("kubectl -n {ns} set image deployment/{TOOLBOX} {TOOLBOX}={image}"))],
+                )
             }
         })
     }

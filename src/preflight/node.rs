@@ -17,6 +17,7 @@ use crate::facts::{Cluster, Facts, Gap, Select, Source, Why};
 use crate::lang::listed;
 use crate::lookup;
 use crate::objects::kube::{DisruptionBudget, Pod};
+use crate::shell::Command;
 use crate::trace::{Asking, Effect, Loss, Trace, Wanted, trace, wants};
 use crate::{plural, say};
 
@@ -262,7 +263,8 @@ impl There {
 /// the flag from it, whoever set it (`clusterdisruption/osd.go`, `updateNoout`). It leaves the flags of single OSDs alone.
 fn steps(cluster: &Cluster, node: &str, osds: &BTreeSet<i64>, answer: &mut Answer) {
     let names: Vec<String> = osds.iter().map(|id| format!("osd.{id}")).collect();
-    let noout = |verb: &str| ceph_command(cluster, &format!("osd {verb}-group noout {}", names.join(" ")));
+    let noout =
+        |verb: &str| Command::changes(ceph_command(cluster, &format!("osd {verb}-group noout {}", names.join(" "))));
     let has_osds = !cluster.external && !osds.is_empty();
     if has_osds {
         answer.before.push(Step::new(
@@ -270,14 +272,14 @@ fn steps(cluster: &Cluster, node: &str, osds: &BTreeSet<i64>, answer: &mut Answe
             [noout("set")],
         ));
     }
-    let drain = format!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data");
+    let drain = Command::disrupts(format!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data"));
     answer.before.push(Step::new(say!("drain it, and let the drain end before it goes down"), [drain]));
-    answer.after.push(Step::new(say!("uncordon the node"), [format!("kubectl uncordon {node}")]));
+    answer.after.push(Step::new(say!("uncordon the node"), [Command::changes(format!("kubectl uncordon {node}"))]));
     if has_osds {
         answer.after.push(Step::new(say!("take the flag back, if it was set"), [noout("unset")]));
     }
     answer.after.push(Step::new(
         say!("wait until all is well before the next node goes"),
-        ["kubectl rookdoctor --wait".to_owned()],
+        [Command::reads("kubectl rookdoctor --wait")],
     ));
 }

@@ -25,6 +25,7 @@ use crate::objects::kube::DaemonSet;
 use crate::objects::rook::CephCluster;
 use crate::products::ceph::{MAJORS_AT_ONCE, switches_module_off};
 use crate::products::rook::{MOVES, WITHOUT_HOLDERS, first_to_run, is_holder, minor, must_be_newest};
+use crate::shell::Command;
 use crate::trace::Asking;
 use crate::{plural, say};
 
@@ -332,6 +333,8 @@ impl Way<'_> {
             (None, _) => answer.blind.push(say!("Ceph {} is not known here: see which Rook runs it", target.0)),
             _ => {}
         }
-        answer.after.push(Step::new(say!("wait until every daemon runs it"), ["kubectl rookdoctor --wait".to_owned()]));
+        answer
+            .after
+            .push(Step::new(say!("wait until every daemon runs it"), [Command::reads("kubectl rookdoctor --wait")]));
     }
 }

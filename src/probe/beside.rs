@@ -7,6 +7,7 @@ use super::{Asker, Party, Places, Seen, Target};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::{net, node};
 use crate::say;
+use crate::shell::Command;
 
 type Told<'t> = (&'t Asker, &'t Seen);
 
@@ -125,7 +126,7 @@ fn nameless(told: &[Told<'_>]) -> Option<Found> {
     let nodes = names(failed.iter().map(|(asker, _)| asker.node.as_str()));
     let summary = say!("cluster DNS names do not resolve on {}", nodes);
     let remedy = Remedy::guided(say!("look at the DNS pods, and at the way to them from these nodes"))
-        .command("kubectl -n kube-system get pods -l k8s-app=kube-dns -o wide");
+        .step(Command::reads("kubectl -n kube-system get pods -l k8s-app=kube-dns -o wide"));
     let evidence =
         failed.iter().take(3).map(|(asker, error)| evidence(asker, "kubernetes.default.svc", (*error).to_owned()));
     Some((&node::cluster_dns_failing::CHECK, of(&first.node, Severity::Warning, summary, remedy).evidence(evidence)))
@@ -142,7 +143,7 @@ fn without_api(told: &[Told<'_>]) -> Option<Found> {
     let summary = say!("the API server does not answer at its Service address on {}", nodes);
     let remedy =
         Remedy::guided(say!("look at what makes Services reachable on these nodes: kube-proxy, Cilium or Kube-OVN"))
-            .command("kubectl -n kube-system get pods -o wide");
+            .step(Command::reads("kubectl -n kube-system get pods -o wide"));
     let evidence =
         failed.iter().take(3).map(|(asker, way)| evidence(asker, "API server", format!("{}: {}", way.to, way.error)));
     Some((&node::service_proxy_down::CHECK, of(&first.node, Severity::Warning, summary, remedy).evidence(evidence)))

@@ -7,7 +7,7 @@ use super::{Answer, Link, Network, Party, State};
 use crate::check::{Check, Finding, Severity};
 use crate::clean::{EXCERPT, SENTENCE, clean};
 use crate::diagnosis::{id, places};
-use crate::report::ApiVersion;
+use crate::report::{ApiVersion, Step};
 
 /// What `-o json` prints.
 #[derive(Serialize)]
@@ -55,6 +55,7 @@ struct Told {
     evidence: Vec<String>,
     remedy: String,
     commands: Vec<String>,
+    steps: Vec<Step>,
 }
 
 fn cleaned(text: &str) -> String {
@@ -106,5 +107,6 @@ fn told(check: &'static Check, finding: &Finding) -> Told {
         evidence: evidence.collect(),
         remedy: cleaned(&finding.remedy.summary.english()),
         commands: finding.remedy.commands.clone(),
+        steps: finding.remedy.current_steps().iter().map(Step::from).collect(),
     }
 }

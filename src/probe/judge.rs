@@ -77,7 +77,7 @@ fn of_ways(cluster: &Cluster, places: &Places, node: &str, links: &[&Link]) -> O
         State::Silent | State::PortsSilent | State::LargeLost => Severity::Critical,
         State::Lossy | State::Slow | State::Narrow | State::Well => Severity::Warning,
     };
-    let remedy = places.by_hand(first).into_iter().fold(remedy(check, node), Remedy::command);
+    let remedy = remedy(check, node).steps(places.by_hand(first));
     let (object, place) = match first.to.split_once('.') {
         // A monitor that runs elsewhere.
         Some(("mon", id)) if node == first.to => (ObjectRef::cluster(cluster), Place::daemon("mon", id)),

@@ -13,7 +13,7 @@ use crate::facts::{Facts, Gap, Settled, Unknown, Why, both};
 use crate::objects::ceph::{Addresses, OsdDump};
 use crate::objects::kube::ConfigMap;
 use crate::objects::multus::interfaces;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// Nodes from which it is asked. Commands run eight at a time, and the answer is to come within the minute.
 const NODES: usize = 24;
@@ -253,13 +253,13 @@ impl Places {
     }
 
     /// What a person can run to see that a port does not answer, from where it was seen.
-    pub(super) fn by_hand(&self, link: &Link) -> Option<String> {
+    pub(super) fn by_hand(&self, link: &Link) -> Option<Command> {
         let failure = link.fails.first()?;
         let asker = self.askers.iter().find(|asker| (asker.party, &asker.node) == (link.party, &link.from))?;
         let target = self.targets.iter().find(|it| (&it.daemon, it.port) == (&failure.daemon, failure.port))?;
         let [ns, pod, container] = [&asker.ns, &asker.pod, &asker.container].map(|word| quoted(word));
         let address = SocketAddr::new(target.ip, target.port);
-        Some(format!("kubectl -n {ns} exec {pod} -c {container} -- curl -s --max-time 5 '{address}'"))
+        Some(Command::reads(format!("kubectl -n {ns} exec {pod} -c {container} -- curl -s --max-time 5 '{address}'")))
     }
 
     /// Whether the daemons are on the host's network, so that a node would ask itself.

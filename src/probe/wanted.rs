@@ -15,7 +15,7 @@ use crate::facts::{Facts, Gap, Select, both};
 use crate::objects::kube::{Node, Pod, PodSpec, condition};
 use crate::objects::multus::{NETWORKS, interfaces};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// What all that is made has: the owner, which is deleted with them, and the pods.
 pub const LABEL: &str = "rookdoctor.dev/probe";
@@ -162,8 +162,9 @@ impl Wanted {
         let finding = |(pod, network, name): (&Pod, &Network, &String)| {
             let node = &pod.spec.node_name;
             let summary = say!("a pod on {} got no address in the {} network {}", node, network.word(), name);
-            let remedy = Remedy::guided(say!("look at Multus on this node, and at the range of the NAD"))
-                .command(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={}", quoted(node)));
+            let remedy = Remedy::guided(say!("look at Multus on this node, and at the range of the NAD")).step(
+                Command::reads(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={}", quoted(node))),
+            );
             let evidence = Evidence::field(&ObjectRef::pod(pod), "metadata.annotations", "network-status");
             let finding = Finding::critical(ObjectRef::node(node), summary, remedy).detail(network.word());
             (&attachment_missing::CHECK, finding.at([Place::node(node)]).evidence([evidence]))

@@ -71,6 +71,7 @@ const STEPS: &[Step] = &[
             finding.objects.truncate(1);
             finding.at.truncate(1);
             finding.remedy.commands.clear();
+            finding.remedy.steps.clear();
         }
     }),
 ];

@@ -6,6 +6,7 @@ use crate::check::{ObjectRef, Remedy, Text};
 use crate::facts::Facts;
 use crate::objects::kube::{Container, Pod, VolumeMount, lies_in, paths};
 use crate::say;
+use crate::shell::Command;
 
 /// A folder of the node by the name that it has there, and where the container sees it.
 struct Elsewhere<'p> {
@@ -59,7 +60,7 @@ pub(super) fn behind(facts: &Facts<'_>, saying: &Saying) -> Option<(Text, Remedy
         folder,
         at
     ))
-    .command(format!("kubectl -n {ns} patch {} {name} --type json -p '{patch}'", kind.to_lowercase()));
+    .step(Command::disrupts(format!("kubectl -n {ns} patch {} {name} --type json -p '{patch}'", kind.to_lowercase())));
     Some((why, remedy))
 }
 

@@ -2,102 +2,28 @@
 
 use crate::check::Remedy;
 use crate::facts::{CephCommand, kinds};
-
-/// Words of a command, at the place of its verb, that change nothing.
-const LOOKS: &[&str] = &[
-    "get",
-    "describe",
-    "logs",
-    "top",
-    "events",
-    "explain",
-    "api-resources",
-    "version",
-    "status",
-    "history",
-    "can-i",
-    "cluster-info",
-    "config",
-    "wait",
-];
-const OF_CEPH: &[&str] = &[
-    "-s",
-    "status",
-    "health",
-    "df",
-    "tree",
-    "ls",
-    "dump",
-    "detail",
-    "get",
-    "stat",
-    "info",
-    "show",
-    "versions",
-    "perf",
-    "last",
-    "list",
-    "time-sync-status",
-    "quorum_status",
-    "ps",
-    "metadata",
-    "blocked-by",
-    "dump_stuck",
-    "fsid",
-    "list-inconsistent-obj",
-    "ls-new",
-    "ok-to-stop",
-    "safe-to-destroy",
-];
-/// Words that make a command of Ceph act, whatever else it says: `health mute`, `config set`.
-const ACTS_OF_CEPH: &[&str] = &["set", "mute", "unmute", "rm"];
+use crate::shell::Command;
 
 /// The short names of kinds that are read.
 const SHORT: &[&str] = &["cm", "crd", "deploy", "ds", "net-attach-def", "ns", "pdb", "pv", "pvc", "sc", "svc"];
 
-/// Programs that only look, run in a pod or on a host.
-const LOOKERS: &[&str] = &[
-    "cat",
-    "chronyc",
-    "curl",
-    "date",
-    "df",
-    "dig",
-    "dmesg",
-    "findmnt",
-    "getent",
-    "grep",
-    "iostat",
-    "ip",
-    "journalctl",
-    "ls",
-    "lsblk",
-    "nc",
-    "nslookup",
-    "ping",
-    "ps",
-    "ss",
-    "stat",
-    "timedatectl",
-    "uname",
-];
-
-/// Whether every command of a remedy only looks; one without commands is only words.
+/// Whether a remedy changes nothing now: each step reads, or has a precondition.
 pub fn only_looks(remedy: &Remedy) -> bool {
-    remedy.commands.iter().all(|command| looks(command))
+    !remedy.current_steps().iter().any(Command::acts_now)
 }
 
-/// Whether a remedy has a command that acts, now or as a remark for later: `# when that is repaired: kubectl …`.
+/// Whether a remedy has a step that changes something, now or when its precondition holds.
 pub fn has_cure(remedy: &Remedy) -> bool {
-    let later = |command: &str| Some(command.strip_prefix("# ")?.split_once(": ")?.1.to_owned());
-    !only_looks(remedy) || remedy.commands.iter().filter_map(|command| later(command)).any(|command| !looks(&command))
+    !remedy.current_steps().iter().all(Command::only_reads)
 }
 
-/// Whether a command only shows what the program reads itself: logs, events, objects of the kinds that it knows, the answers of
-/// Ceph that it asks for. To save a copy is no such look, and neither is to see whether a cure has worked.
-pub fn shows_what_is_read(command: &str) -> bool {
-    let (when, command) = command.strip_prefix("# ").and_then(|it| it.split_once(": ")).unwrap_or(("", command));
-    if when.contains("has worked") || command.contains(" > ") || !looks(command) {
+/// For the tests of remedies: whether a line only shows what the program reads itself, such as logs, events, objects of the
+/// kinds that it knows, and the answers of Ceph that it asks for. Saving a copy does not count, nor does checking a fix.
+#[doc(hidden)]
+pub fn shows_what_is_read(line: &str) -> bool {
+    let (when, command) = line.strip_prefix("# ").and_then(|it| it.split_once(": ")).unwrap_or(("", line));
+    let is_used_further = [" > ", " && ", "| kubectl ", "| xargs "].iter().any(|next| command.contains(next));
+    if when.contains("has worked") || is_used_further {
         return false;
     }
     let words = command.split(" | ").next().unwrap_or_default().split_whitespace();
@@ -119,74 +45,22 @@ pub fn shows_what_is_read(command: &str) -> bool {
     }
 }
 
-pub(super) fn looks(command: &str) -> bool {
-    command.starts_with('#') || (command.split(" && ").all(looks_first) && !acts_on_output(command))
-}
-
-/// `… | kubectl apply -f -`, `… | xargs kubectl delete`
-fn acts_on_output(command: &str) -> bool {
-    let is_kubectl = |next: &&str| next.starts_with("kubectl ") || next.starts_with("xargs ");
-    command
-        .split(" | ")
-        .skip(1)
-        .filter(is_kubectl)
-        .any(|next| !looks_first(&next[next.find("kubectl ").unwrap_or(0)..]))
-}
-
-fn looks_first(command: &str) -> bool {
-    // What is only asked for an argument does not count.
-    let words = command.split("$(").next().unwrap_or_default().split_whitespace();
-    // Nor does a remark behind it.
-    let words: Vec<&str> = words.take_while(|word| *word != "#").collect();
-    if let Some(at) = words.iter().position(|word| ["ceph", "rbd", "rados", "radosgw-admin"].contains(word)) {
-        return words[at..].iter().any(|word| OF_CEPH.contains(word))
-            && !words[at..].iter().any(|word| ACTS_OF_CEPH.contains(word));
-    }
-    // `kubectl exec pod -- program`, or the program alone.
-    let inner = words.iter().position(|word| *word == "--").map_or(&words[..], |at| &words[at + 1..]);
-    match inner.first() {
-        Some(program) if program.starts_with("ov") => inner
-            .iter()
-            .any(|word| ["show", "list", "get"].contains(word) || word.ends_with("/status") || word.ends_with("/show")),
-        Some(program) if LOOKERS.contains(program) => {
-            !inner.iter().any(|word| ["set", "add", "del", "makestep", "--rotate"].contains(word))
-        }
-        Some(&"kubectl" | &"helm") => words.iter().any(|word| LOOKS.contains(word)),
-        Some(_) => false,
-        None => true,
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::say;
 
     #[test]
-    fn a_remedy_that_acts_does_not_only_look() {
-        for (commands, only) in [
-            (&["kubectl -n a get pods", "kubectl -n a logs b"][..], true),
-            (&["kubectl -n a exec deploy/rook-ceph-tools -- ceph osd tree"], true),
-            (&["kubectl -n a exec deploy/rook-ceph-tools -- ceph osd unset noout"], false),
-            (&["kubectl -n a get pods", "kubectl -n a delete pod b"], false),
-            (&["kubectl -n a rollout restart deploy/b"], false),
-            (&["kubectl -n a exec b -- ovn-appctl -t /run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound"], true),
-            (&["kubectl -n a exec b -- ovn-appctl -t /run/ovn/ovnnb_db.ctl cluster/kick OVN_Northbound x"], false),
-            (&["kubectl -n a exec b -- rm /run/x"], false),
-            (&["lsblk -f /dev/sdb  # on a"], true),
-            (&["kubectl -n a exec b -- ceph health mute X 1w"], false),
-            (&["curl -sSf https://example.org/crds.yaml | kubectl apply -f -"], false),
-            (&["kubectl get pods -o name | xargs kubectl describe | grep Node"], true),
-            (&["# later: kubectl -n a delete pod b"], true),
-            (&["kubectl scale deploy a --replicas=$(kubectl get nodes -o name | grep -c .)"], false),
-            (&["chronyc makestep  # on a"], false),
-            (&["kubectl -n a exec b -- ceph osd safe-to-destroy 1", "kubectl wait --for=delete pod/a"], true),
-            (&["kubectl get cm a -o yaml > a.yaml && kubectl patch cm a -p '{}'"], false),
-            (&["systemctl restart a  # see the status of ceph"], false),
-            (&[], true),
+    fn the_declaration_decides_and_not_the_text() {
+        for (step, expected) in [
+            (Command::reads("kubectl delete pod a --dry-run=server"), (true, false)),
+            (Command::changes("ceph auth caps a mon 'allow get'"), (false, true)),
+            (Command::disrupts("systemctl restart a").on("w1"), (false, true)),
+            (Command::changes("kubectl uncordon a").when("when it is back"), (true, true)),
+            (Command::undeclared("kubectl get pods"), (false, true)),
         ] {
-            let remedy = commands.iter().fold(Remedy::guided(say!("x")), |remedy, run| remedy.command(*run));
-            assert_eq!(only_looks(&remedy), only, "{commands:?}");
+            let remedy = Remedy::guided(say!("x")).step(step);
+            assert_eq!((only_looks(&remedy), has_cure(&remedy)), expected, "{:?}", remedy.steps);
         }
     }
 
@@ -206,11 +80,5 @@ mod tests {
         ] {
             assert_eq!(shows_what_is_read(command), is_read, "{command}");
         }
-    }
-
-    #[test]
-    fn a_cure_may_have_to_wait() {
-        let later = |command: &str| Remedy::guided(say!("x")).later("when it is back", command);
-        assert!(has_cure(&later("kubectl uncordon a")) && !has_cure(&later("kubectl get nodes")));
     }
 }

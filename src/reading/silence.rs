@@ -6,6 +6,7 @@ use super::sayings::Saying;
 use crate::check::{Evidence, Remedy, Text};
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::{ContainerStatus, Pod};
+use crate::shell::Command;
 use crate::{plural, say};
 
 /// Longer than a step takes that ends.
@@ -39,5 +40,10 @@ pub(super) fn told(log: &str, container: &str, minutes: i64) -> (Text, Remedy) {
         "Delete the pod once; if it stops at the same log line again, restart the node, which frees disks and volumes that hang. What it waits for does not answer: a disk, a mapped volume, Ceph or a service of the node"
     ));
     let pod = log.strip_prefix("log of ").and_then(|path| path.rsplit_once('/')?.0.split_once('/'));
-    (why, pod.iter().fold(remedy, |remedy, (ns, pod)| remedy.command(format!("kubectl -n {ns} delete pod {pod}"))))
+    (
+        why,
+        pod.iter().fold(remedy, |remedy, (ns, pod)| {
+            remedy.step(Command::disrupts(format!("kubectl -n {ns} delete pod {pod}")))
+        }),
+    )
 }

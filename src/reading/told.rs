@@ -1,6 +1,6 @@
 //! What was found, told: the reason in the summary of a finding, the cure as its remedy.
 
-use super::{Reading, Why, looks, only_looks, silence};
+use super::{Reading, Why, only_looks, silence};
 use crate::check::{Evidence, Finding, Remedy, Severity};
 use crate::checks::ceph::{ceph_command, patch_cluster};
 use crate::checks::known::{NOT_SET, cure_by};
@@ -10,7 +10,7 @@ use crate::facts::{Cluster, Facts};
 use crate::knowledge::{Change, Meaning, Subject};
 use crate::lang::{Arg, Text};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 impl Reading {
     /// The cause goes into the summary, the words that tell it go first among the evidence, and the cure is the remedy.
@@ -68,16 +68,17 @@ impl Remedy {
             return self;
         }
         if self.commands.is_empty() {
-            self.commands = changes.iter().filter_map(|change| by_hand(cluster, change)).collect();
+            self = self.steps(changes.iter().filter_map(|change| by_hand(cluster, change)));
         }
         Self { changes, ..self.auto() }
     }
 
     /// What an open remedy does in the end stays, for when the reason is repaired.
     fn followed_by(self, open: &Self) -> Self {
-        let acts = open.commands.iter().filter(|command| open.is_open && !looks::looks(command));
-        let acts: Vec<&String> = acts.filter(|command| !self.commands.contains(command)).collect();
-        acts.into_iter().fold(self, |remedy, command| remedy.later("when that is repaired", command))
+        let known = self.current_steps().into_owned();
+        let steps = open.current_steps();
+        let acts = steps.iter().filter(|step| open.is_open && step.acts_now() && !known.contains(step));
+        self.steps(acts.map(|step| step.clone().when("when that is repaired")))
     }
 }
 
@@ -97,26 +98,29 @@ fn died(facts: &Facts<'_>, log: &str, function: &str, path: Option<Vec<String>>)
                 "Update to the newest patch release, which may fix the bug. If it crashes there, too, its data is damaged: search the product's issues for the function's name before you recreate anything"
             ));
             let update = facts.cluster().ok().and_then(|cluster| update(cluster, log));
-            let remedy = update.iter().fold(remedy, |remedy, update| remedy.later("with that release", update));
+            let remedy = remedy.steps(update.map(|update| update.when("with that release")));
             (say!("it crashes in {}: usually a bug in this release", function), remedy)
         }
     }
 }
 
 /// The command that gives another release to the program of a log, if that is Rook or Ceph.
-fn update(cluster: &Cluster, log: &str) -> Option<String> {
+fn update(cluster: &Cluster, log: &str) -> Option<Command> {
     match log.rsplit('/').next()? {
         OPERATOR => Some(upgrade(&cluster.operator_ns, "<release>")),
-        "mon" | "mgr" | "osd" | "mds" | "rgw" => Some(patch_cluster(cluster, r#""cephVersion":{"image":"<image>"}"#)),
+        "mon" | "mgr" | "osd" | "mds" | "rgw" => {
+            Some(Command::disrupts(patch_cluster(cluster, r#""cephVersion":{"image":"<image>"}"#)))
+        }
         _ => None,
     }
 }
 
 /// The command that makes a change.
-fn by_hand(cluster: &Cluster, change: &Change) -> Option<String> {
+fn by_hand(cluster: &Cluster, change: &Change) -> Option<Command> {
     let patch = |ns: &str, what: &str| {
         let patch = quoted(&change.merge_patch().to_string());
-        format!("kubectl -n {ns} patch {what} --type merge -p {patch}")
+        // The operator restarts the daemons whose settings change.
+        Command::disrupts(format!("kubectl -n {ns} patch {what} --type merge -p {patch}"))
     };
     match &change.subject {
         Subject::CephCluster => Some(patch(&cluster.ns, &format!("cephcluster {}", cluster.name))),
@@ -125,7 +129,10 @@ fn by_hand(cluster: &Cluster, change: &Change) -> Option<String> {
         }
         Subject::Setting => {
             let value = change.value.as_deref()?;
-            Some(ceph_command(cluster, &format!("config set global {} {}", change.field(), quoted(value))))
+            Some(Command::changes(ceph_command(
+                cluster,
+                &format!("config set global {} {}", change.field(), quoted(value)),
+            )))
         }
         _ => None,
     }

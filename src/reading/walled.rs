@@ -9,6 +9,7 @@ use crate::check::{ObjectRef, Remedy, Text};
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::{NetworkPolicy, Pod, PolicyRule};
 use crate::say;
+use crate::shell::Command;
 
 /// The address of the API server that gave no answer: `Get "https://10.96.0.1:443/api/v1/…": dial tcp …: i/o timeout`.
 fn unanswered(line: &str) -> Option<IpAddr> {
@@ -51,7 +52,7 @@ pub(super) fn behind(facts: &Facts<'_>, saying: &Saying) -> Result<Option<(Text,
         "Add an egress rule for the API server (443 and 6443) to the NetworkPolicy {}, or let it govern ingress only; the pod then starts by itself",
         first.metadata.name
     ))
-    .command(format!("kubectl -n {ns} patch networkpolicy {} --type json -p '{patch}'", first.metadata.name));
+    .step(Command::changes(format!("kubectl -n {ns} patch networkpolicy {} --type json -p '{patch}'", first.metadata.name)));
     Ok(Some((why, remedy)))
 }
 

@@ -11,7 +11,7 @@ use super::seen::Seen;
 use super::suppressed::Decided;
 use super::{
     ApiVersion, Cause, Check, CheckStatus, Clue, Cluster, Evidence, FailOn, Finding, Kind, Object, Overview, Recording,
-    Remedy, Report, SourceKind, Stats, Tool, Unseen, timeline,
+    Remedy, Report, SourceKind, Stats, Step, Tool, Unseen, timeline,
 };
 use crate::check;
 use crate::clean::{self, clean, known, sentence};
@@ -94,8 +94,9 @@ impl Report {
 
     /// The same, with commands that reach its cluster wherever they are pasted.
     pub fn aimed(mut self, aim: &Aim) -> Self {
-        for command in self.findings.iter_mut().flat_map(|finding| &mut finding.remedy.commands) {
-            *command = aim.aimed(command);
+        for Finding { remedy, .. } in &mut self.findings {
+            remedy.commands.iter_mut().for_each(|command| *command = aim.aimed(command));
+            remedy.steps.iter_mut().for_each(|step| step.aim(aim));
         }
         self
     }
@@ -198,12 +199,10 @@ fn evidence(evidence: &check::Evidence) -> Evidence {
 }
 
 fn remedy(remedy: &check::Remedy, lang: Lang) -> Remedy {
-    let whole = |command: &&String| command.chars().count() <= clean::COMMAND;
-    Remedy {
-        summary: sentence(remedy.summary.told(lang)),
-        commands: remedy.commands.iter().filter(whole).map(|command| clean(command, clean::COMMAND)).collect(),
-        fix: remedy.fix,
-    }
+    let steps = remedy.current_steps();
+    let whole = remedy.commands.iter().zip(steps.iter()).filter(|(line, _)| line.chars().count() <= clean::COMMAND);
+    let (commands, steps) = whole.map(|(line, step)| (clean(line, clean::COMMAND), Step::from(step))).unzip();
+    Remedy { summary: sentence(remedy.summary.told(lang)), commands, steps, fix: remedy.fix }
 }
 
 fn check(outcome: &Outcome, lang: Lang) -> Check {

@@ -18,6 +18,7 @@ use rookdoctor::report::human::{Look, render};
 use rookdoctor::report::json::schema;
 use rookdoctor::report::{Document, FailOn, Report, Run, SourceKind, Verdict};
 use rookdoctor::say;
+use rookdoctor::shell;
 use rookdoctor::vitals::{Share, Vitals, Witness};
 use serde_json::Value;
 
@@ -155,8 +156,8 @@ fn after_a_reboot() -> Diagnosis {
         ovs.clone(),
         say!("{} rebooted, and its ovs-ovn pod still serves what was true before: nothing on the node gets a pod network", "ash-w2"),
         Remedy::guided(say!("delete the ovs-ovn pod of {} and wait: kube-ovn-cni, Multus, CoreDNS, the gateway, the monitor and the OSDs there come back by themselves", "ash-w2"))
-            .command("kubectl -n kube-system delete pod ovs-ovn-kc2tb")
-            .command("kubectl -n kube-system get pods -o wide --field-selector spec.nodeName=ash-w2 --watch-only=false"),
+            .step(shell::Command::disrupts("kubectl -n kube-system delete pod ovs-ovn-kc2tb"))
+            .step(shell::Command::reads("kubectl -n kube-system get pods -o wide --field-selector spec.nodeName=ash-w2 --watch-only=false")),
     )
     .since(ago(8))
     .at([Place::node("ash-w2")])
@@ -194,8 +195,9 @@ fn after_a_reboot() -> Diagnosis {
     let stuck = Finding::warning(
         ObjectRef::new(kinds::CLAIM, "shop", "data"),
         say!("volume shop/data cannot be provisioned"),
-        Remedy::guided(say!("see the provisioner's log"))
-            .command("kubectl -n rook-ceph logs deploy/csi-rbdplugin-provisioner -c csi-provisioner --tail=100"),
+        Remedy::guided(say!("see the provisioner's log")).step(shell::Command::reads(
+            "kubectl -n rook-ceph logs deploy/csi-rbdplugin-provisioner -c csi-provisioner --tail=100",
+        )),
     );
     let mut findings = vec![
         placed(&ovn::stale_after_reboot::CHECK, stale, &[], &[1, 2, 3, 4, 5]),
@@ -395,6 +397,15 @@ fn the_json_keeps_to_its_schema() {
     insta::assert_json_snapshot!("report", report);
 }
 
+#[test]
+fn steps_reach_the_same_cluster_as_their_lines() {
+    let aim = shell::Aim::new([("--context", "prod".to_owned())]);
+    let report = Report::new(&after_a_reboot(), &a_run()).aimed(&aim);
+    let remedy = &report.findings[0].remedy;
+    assert!(remedy.commands[0].starts_with("kubectl --context prod "), "{remedy:?}");
+    assert!(remedy.steps.iter().map(|step| &step.command).eq(&remedy.commands), "{remedy:?}");
+}
+
 /// Every string that can come from a cluster, hostile.
 #[test]
 fn hostile_text_does_not_pass_the_report() {
@@ -407,7 +418,8 @@ fn hostile_text_does_not_pass_the_report() {
         placed.id.push_str(evil);
         let finding = &mut placed.finding;
         finding.summary = say!("{}", evil);
-        finding.remedy = Remedy::guided(say!("{}", evil)).command(evil);
+        let step = shell::Command::changes(evil).on(evil).when(evil).note(evil);
+        finding.remedy = Remedy::guided(say!("{}", evil)).command(evil).step(step);
         finding.evidence =
             vec![Evidence { from: evil.into(), field: evil.into(), at: None, excerpt: evil.repeat(1000) }];
         finding.objects = vec![ObjectRef { api_version: evil.into(), kind: evil.into(), ..pod(evil, evil) }];

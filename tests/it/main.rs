@@ -15,6 +15,7 @@ mod completion;
 mod connecting;
 mod contexts;
 mod cost;
+mod declared;
 mod diff;
 mod double;
 mod earlier;

@@ -3,6 +3,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Text};
 use crate::facts::{Facts, Gap, Settled, Unknown, Why, both, kinds};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -47,7 +48,7 @@ fn finding(first: &Unknown, all: &[Unknown]) -> Finding {
     let told = first.why.to_string();
     let (stage, fix) = stage(&told);
     let summary = say!("API server cannot be read: {}", stage);
-    let remedy = Remedy::guided(fix).command(look(&told));
+    let remedy = Remedy::guided(fix).step(Command::reads(look(&told)));
     let mut evidence: Vec<Evidence> = all.iter().map(Evidence::unknown).collect();
     // Without discovery nothing else is asked, so both questions have one answer.
     evidence.dedup();

@@ -6,6 +6,7 @@ use crate::checks::mon::existed;
 use crate::checks::opr::ago;
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, Why};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -78,8 +79,10 @@ fn severity(facts: &Facts<'_>) -> Result<Severity, Gap> {
 
 fn finding(cluster: &Cluster, severity: Severity, unknown: &Unknown, why: Text, fix: Text) -> Finding {
     let summary = say!("Ceph cannot be asked: {}", why);
-    let remedy = Remedy::advice(fix)
-        .command(format!("kubectl -n {} exec deploy/rook-ceph-tools -- ceph status --connect-timeout 5", cluster.ns));
+    let remedy = Remedy::advice(fix).step(Command::reads(format!(
+        "kubectl -n {} exec deploy/rook-ceph-tools -- ceph status --connect-timeout 5",
+        cluster.ns
+    )));
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).evidence([Evidence::unknown(unknown)])
 }
 

@@ -6,6 +6,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Fact, Facts, Gap, Unknown, kinds};
 use crate::products::kubernetes::EXEC_VERBS;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -132,7 +133,7 @@ fn finding(object: ObjectRef, refused: &[Unknown]) -> Finding {
         "as an admin, with WHO set to the user that runs the diagnosis, create and bind these roles (for a service account write --serviceaccount=<namespace>:<name>)"
     ));
     let remedy = roles.iter().enumerate().fold(remedy, |remedy, (number, ((ns, verbs), resources))| {
-        commands(ns, verbs, resources, number + 1).into_iter().fold(remedy, Remedy::command)
+        remedy.steps(commands(ns, verbs, resources, number + 1).map(Command::changes))
     });
     Finding::warning(object, summary, remedy).evidence(refused.iter().map(Evidence::unknown))
 }

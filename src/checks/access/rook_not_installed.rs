@@ -6,6 +6,7 @@ use crate::facts::{Facts, Gap, Select, Settled, both, kinds};
 use crate::lang::listed;
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -59,7 +60,7 @@ fn finding(facts: &Facts<'_>, summary: Text, excerpt: &str) -> Result<Finding, G
             listed(drivers.into_keys())
         )
     };
-    let remedy = Remedy::advice(advice).command("kubectl config current-context");
+    let remedy = Remedy::advice(advice).step(Command::reads("kubectl config current-context"));
     let evidence = Evidence::field(&object, "discovery", excerpt);
     Ok(Finding::warning(object, summary, remedy).evidence([evidence]))
 }

@@ -9,6 +9,7 @@ use crate::checks::opr::{OPERATOR, operator_log};
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::kube::{Event, Namespace, Service};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -104,7 +105,7 @@ fn add<'s>(
 struct Backend {
     why: Text,
     fix: Text,
-    commands: Vec<String>,
+    commands: Vec<Command>,
     /// The tool can take it away.
     auto: bool,
 }
@@ -156,17 +157,16 @@ fn backend(facts: &Facts<'_>, webhook: &str, failure: &Failure<'_>) -> Result<Op
     let why = say!("no pod of its Service {}/{} is Ready", ns, name);
     let fix = say!("bring its pods back; if they are gone for good, save the webhook's configuration and delete it");
     let found = configurations(facts, webhook).settled()?.unwrap_or_default();
-    Ok(Some(Backend { commands: removal(&found, "# if it is gone for good: "), ..Backend::new(why, fix) }))
+    Ok(Some(Backend { commands: removal(&found, false), ..Backend::new(why, fix) }))
 }
 
 /// The commands that save configurations and delete them, the latter after these words.
-fn removal(found: &[Configuration<'_>], when: &str) -> Vec<String> {
+fn removal(found: &[Configuration<'_>], is_gone: bool) -> Vec<Command> {
     let commands = found.iter().flat_map(|configuration| {
         let (word, name) = (configuration.word(), configuration.name);
-        [
-            format!("kubectl get {word} {name} -o yaml > {word}-{name}.yaml"),
-            format!("{when}kubectl delete {word} {name}"),
-        ]
+        let save = Command::reads(format!("kubectl get {word} {name} -o yaml > {word}-{name}.yaml"));
+        let delete = Command::changes(format!("kubectl delete {word} {name}"));
+        [save, if is_gone { delete } else { delete.when("if it is gone for good") }]
     });
     commands.collect()
 }
@@ -183,7 +183,7 @@ fn certificate(message: &str, ns: &str, service: &str, pod: Option<&str>) -> Bac
         "restart the pod {}: it still shows its old certificate if the Secret with it was renewed in time. If the new pod shows an expired one, too, renew the certificate in the Secret first",
         pod
     );
-    Backend { commands: vec![format!("kubectl -n {ns} delete pod {pod}")], ..Backend::new(why, fix) }
+    Backend { commands: vec![Command::disrupts(format!("kubectl -n {ns} delete pod {pod}"))], ..Backend::new(why, fix) }
 }
 
 /// Its Service is gone; with its namespace, if that is known to be gone, too. The finding stands without knowing that.
@@ -197,13 +197,13 @@ fn absent(facts: &Facts<'_>, webhook: &str, name: &str, ns: &str) -> Result<Back
     };
     let fix = say!("install its backend again; if it is gone for good, save the webhook's configuration and delete it");
     let auto = gone && !found.is_empty() && found.iter().all(|configuration| configuration.is_served_from(ns));
-    let commands = removal(&found, if gone { "" } else { "# if it is gone for good: " });
+    let commands = removal(&found, gone);
     Ok(Backend { why, fix, commands, auto })
 }
 
 fn finding(name: &str, failure: Failure<'_>, backend: Backend) -> Finding {
     let summary = say!("admission webhook {} refuses writes: {}", name, backend.why);
-    let remedy = backend.commands.into_iter().fold(Remedy::proved(backend.fix), Remedy::command);
+    let remedy = Remedy::proved(backend.fix).steps(backend.commands);
     let remedy = if backend.auto { remedy.auto() } else { remedy };
     Finding::critical(webhook_object(name), summary, remedy).since(failure.at).evidence([failure.evidence])
 }

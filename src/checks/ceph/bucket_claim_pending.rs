@@ -11,7 +11,7 @@ use crate::objects::kube::{ConfigMap, StorageClass};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -123,7 +123,7 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
                 "parameters": {"objectStoreName": store.name, "objectStoreNamespace": store.namespace},
             });
             let create = format!("echo {} | kubectl create -f -", quoted(&class.to_string()));
-            remedy.later(&format!("for buckets in {}", store.name), &create)
+            remedy.step(Command::changes(create).when(format!("for buckets in {}", store.name)))
         });
         return (say!("there is no StorageClass {}", name), remedy);
     };
@@ -140,8 +140,10 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
             name
         );
         let remedy = stores.fold(Remedy::proved(remedy), |remedy, store| {
-            remedy
-                .later(&format!("for buckets in {}", store.name), &recreate(".parameters.objectStoreName", &store.name))
+            remedy.step(
+                Command::changes(recreate(".parameters.objectStoreName", &store.name))
+                    .when(format!("for buckets in {}", store.name)),
+            )
         });
         return (say!("StorageClass {} names the CephObjectStore {}, which does not exist", name, store), remedy);
     }
@@ -151,7 +153,7 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
             name,
             answers
         ))
-        .later("unless another operator serves this class", &recreate(".provisioner", answers));
+        .step(Command::changes(recreate(".provisioner", answers)).when("unless another operator serves this class"));
         return (
             say!("the operator serves {}, but StorageClass {} names {}", answers, name, class.provisioner),
             remedy,

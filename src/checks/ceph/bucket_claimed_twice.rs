@@ -8,6 +8,7 @@ use crate::checks::opr::{OPERATOR, older, operator_log};
 use crate::facts::{Facts, Gap, LogLine, Select, kinds, optional};
 use crate::objects::object_bucket::BucketClaim;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -79,13 +80,17 @@ fn finding(
         ns,
         name
     ))
-    .command(format!("kubectl -n {ns} get obc {name} -o yaml > {name}.backup.yaml"));
+    .step(Command::reads(format!("kubectl -n {ns} get obc {name} -o yaml > {name}.backup.yaml")));
     let class = ObjectRef::new(kinds::STORAGE_CLASS, "", &loser.spec.storage_class_name);
     let policy = optional(facts.whole(kinds::STORAGE_CLASS, "", &class.name))?
         .flatten()
         .and_then(|it| it["reclaimPolicy"].as_str());
     let delete = format!("kubectl -n {ns} delete obc {name}");
-    let remedy = if policy == Some("Retain") { remedy.later("if nobody needs it", &delete) } else { remedy };
+    let remedy = if policy == Some("Retain") {
+        remedy.step(Command::destroys(delete).when("if nobody needs it"))
+    } else {
+        remedy
+    };
     let names = objects.iter().map(|object| Evidence::field(object, "spec.bucketName", bucket));
     let bucket_object =
         ObjectRef { kind: "ObjectbucketClaim".into(), name: loser.spec.object_bucket_name.clone(), ..refused.clone() };

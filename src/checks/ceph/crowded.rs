@@ -41,7 +41,7 @@ pub(super) fn crowded(
             "spread the OSDs over the nodes: in the CephCluster give the placement and preparePlacement of device set {} a required podAntiAffinity or a topologySpreadConstraint (whenUnsatisfiable: DoNotSchedule) on kubernetes.io/hostname. Existing OSDs do not move: remove them one by one, each with its PVC, and the operator recreates them elsewhere. For a test, failureDomain osd in the resource that owns the pool is enough",
             listed(sets.iter().map(|set| set.name.as_str()))
         ))
-        .command(edit_cluster(cluster))
+        .step(edit_cluster(cluster))
     });
     Some((summary, spread))
 }

@@ -5,6 +5,7 @@ use crate::checks::opr;
 use crate::facts::{Facts, Gap, Select};
 use crate::objects::kube::{Pod, Service};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -68,8 +69,8 @@ fn wrong_port(facts: &Facts<'_>, service: &Service) -> Result<Option<Finding>, G
     let remedy = Remedy::proved(say!(
         "restart the operator: it sets port and ssl of the dashboard in the mgr as spec.dashboard of the CephCluster says. Or set ssl by hand, then switch the module off and on"
     ))
-    .command(opr::restart(&cluster.operator_ns))
-    .later("or by hand", &ceph_command(cluster, &format!("config set mgr mgr/dashboard/ssl {ssl}")));
+    .step(opr::restart(&cluster.operator_ns))
+    .step(Command::changes(ceph_command(cluster, &format!("config set mgr mgr/dashboard/ssl {ssl}"))).when("or by hand"));
     let evidence = [
         Evidence::ceph("status", format!("mgrmap.services.dashboard: {url}")),
         Evidence::field(&object, "spec.ports", asked),

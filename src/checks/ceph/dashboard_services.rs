@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::objects::kube::{Pod, Service};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 const APP: &str = "rook-ceph-mgr";
 const METRICS: u16 = 9283;
@@ -50,11 +50,11 @@ pub(super) fn finding(service: &Service, model: &Service, pods: &[Pod]) -> Optio
         "Use the selector of Service {}, which finds the active mgr. Since Rook 1.12 this is the label mgr_role=active, which follows a failover; before, it is the mgr's name in ceph_daemon_id",
         &model.metadata.name
     ))
-    .command(format!(
+    .step(Command::changes(format!(
         "kubectl -n {} patch service {name} --type json -p {}",
         object.namespace,
         quoted(&patch.to_string())
-    ));
+    )));
     let evidence = Evidence::field(&object, "spec.selector", listed(selector));
     Some(Finding::warning(object, summary, remedy).detail("selector").evidence([evidence]))
 }

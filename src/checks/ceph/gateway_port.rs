@@ -5,6 +5,7 @@ use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::{Container, Pod};
 use crate::objects::rook::{Gateway, ObjectStore};
 use crate::say;
+use crate::shell::Command;
 
 /// Who else has the port of this pod on its node: a pod on the host network, or one with that hostPort.
 fn taker<'s>(facts: &Facts<'s>, pod: &Pod, port: u16) -> Result<Option<&'s Pod>, Gap> {
@@ -55,7 +56,7 @@ pub(super) fn explain(facts: &Facts<'_>, store: &ObjectStore, pod: &Pod, finding
         let remedy = Remedy::proved(say!(
             "set spec.gateway.port of the CephObjectStore to the port on which the gateway listens: it then becomes Ready. Clients that name the port need the new one. A newer Rook patch release may repair the mismatch"
         ))
-        .command(set("port", listens));
+        .step(Command::disrupts(set("port", listens)));
         let told =
             Evidence::field(&ObjectRef::pod(pod), "probes and --rgw-frontends", format!("{asked}, port={listens}"));
         return Ok(Finding { summary, remedy, ..finding }.evidence([told]));
@@ -81,7 +82,7 @@ pub(super) fn explain(facts: &Facts<'_>, store: &ObjectStore, pod: &Pod, finding
         "give the gateway another port (spec.gateway.{} of the CephObjectStore), one that is free on its nodes, or take it off the host network; clients that name the port must follow",
         field
     ))
-    .command(set(field, free.into()));
+    .step(Command::disrupts(set(field, free.into())));
     let taken = Evidence::field(&other, "spec.containers[].ports", format!("port {port} on {}", pod.spec.node_name));
     Ok(Finding { summary, remedy, ..finding }.evidence([taken]))
 }

@@ -9,6 +9,7 @@ use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Unknown, Why, kinds};
 use crate::knowledge::health_message;
 use crate::objects::ceph::HealthCheck;
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 
 check! {
@@ -85,8 +86,10 @@ fn by_operator(facts: &Facts<'_>, cluster: &Cluster) -> Result<Answered, Gap> {
         let mut check = HealthCheck { severity: detail.severity.clone(), muted, ..HealthCheck::default() };
         check.summary.message.clone_from(&detail.message);
         let mut found = finding(facts, cluster, code, &check, &said);
-        let page = owner(code).map(|owner| format!("kubectl rookdoctor explain {owner}"));
-        found.remedy.commands.splice(..0, page);
+        let page = owner(code).map(|owner| Command::reads(format!("kubectl rookdoctor explain {owner}")));
+        if let Some(page) = page {
+            found.remedy.edit_steps(|steps| steps.insert(0, page));
+        }
         found
     });
     Ok(Answered::judged(findings.collect()))

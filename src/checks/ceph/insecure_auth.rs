@@ -10,6 +10,7 @@ use crate::objects::ceph::{Health, HealthCheck};
 use crate::objects::rook::CephCluster;
 use crate::products::ceph::{ENDED_BY_UPGRADE, knows_aes256k, mute_for_upgrade};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -92,9 +93,9 @@ fn rotate(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) 
             format!("{major}.{minor}.{patch}")
         ));
         let held = codes.iter().filter(|(code, _)| ENDED_BY_UPGRADE.contains(code));
-        return Ok(
-            held.fold(remedy, |remedy, (code, _)| remedy.command(ceph_command(cluster, &mute_for_upgrade(code))))
-        );
+        return Ok(held.fold(remedy, |remedy, (code, _)| {
+            remedy.step(Command::changes(ceph_command(cluster, &mute_for_upgrade(code))))
+        }));
     }
     if let Some((major, minor, patch)) = rook_version(facts)?.filter(|version| !knows_the_cipher(*version)) {
         return Ok(Remedy::proved(say!(
@@ -109,7 +110,7 @@ fn rotate(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) 
     let keys = format!(
         r#""security":{{"cephx":{{"daemon":{{"keyRotationPolicy":"KeyGeneration","keyGeneration":{next}}}}}}}"#
     );
-    Ok(Remedy::proved(summary).command(patch_cluster(cluster, &keys)))
+    Ok(Remedy::proved(summary).step(Command::disrupts(patch_cluster(cluster, &keys))))
 }
 
 /// What a kernel cannot read must not be given to CSI: mounts would fail.
@@ -129,10 +130,13 @@ fn renew_clients(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCh
     );
     let remedy = Remedy::proved(summary);
     if cluster.external || !rook_version(facts)?.is_some_and(knows_the_cipher) {
-        return Ok(remedy.command(ceph_command(cluster, "health mute AUTH_INSECURE_CLIENT_KEY_TYPE 4w")));
+        return Ok(remedy.step(Command::changes(ceph_command(cluster, "health mute AUTH_INSECURE_CLIENT_KEY_TYPE 4w"))));
     }
     let mutes = codes.iter().map(|(code, _)| format!(r#""{code}":{{"policy":"mute"}}"#)).collect::<Vec<_>>().join(",");
-    Ok(remedy.command(patch_cluster(cluster, &format!(r#""healthCheck":{{"muteHealthWarning":{{{mutes}}}}}"#))))
+    Ok(remedy.step(Command::changes(patch_cluster(
+        cluster,
+        &format!(r#""healthCheck":{{"muteHealthWarning":{{{mutes}}}}}"#),
+    ))))
 }
 
 /// Kernel clients read AES256K from here on.
@@ -158,7 +162,7 @@ fn global_id(cluster: &Cluster, health: &Health) -> Option<Finding> {
         ))
     } else {
         Remedy::proved(say!("forbid the old way: no connected client needs it. A client that is offline now and has a Ceph library from before April 2021 could not reconnect: upgrade it, or set the option back to true until then. Kernel clients never needed the old way"))
-            .command(ceph_command(cluster, "config set mon auth_allow_insecure_global_id_reclaim false"))
+            .step(Command::disrupts(ceph_command(cluster, "config set mon auth_allow_insecure_global_id_reclaim false")))
     };
     let summary = say!("clients may reclaim their id in an insecure way: {}", told(&codes));
     Some(of_codes(cluster, Severity::Warning, &codes, summary, remedy).detail("global-id"))

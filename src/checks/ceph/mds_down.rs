@@ -11,7 +11,7 @@ use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both, kinds, known};
 use crate::objects::ceph::{FsDump, HealthCheck};
 use crate::objects::rook::Filesystem;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -102,7 +102,7 @@ fn by_choice(cluster: &Cluster, finding: Finding, filesystems: &[Filesystem]) ->
     ));
     let remedy = filesystems.iter().fold(remedy, |remedy, fs| {
         let words = format!("fs set {} standby_count_wanted 0", quoted(&fs.metadata.name));
-        remedy.command(ceph_command(cluster, &words))
+        remedy.step(Command::changes(ceph_command(cluster, &words)))
     });
     let chosen = filesystems.iter().map(|fs| {
         Evidence::field(&ObjectRef::of::<Filesystem>(&fs.metadata), "spec.metadataServer.activeStandby", false)
@@ -154,12 +154,12 @@ fn finding(
         Remedy::advice(say!("repair what keeps the pods from being Ready; they then serve again by themselves"))
     } else if failed {
         Remedy::proved(say!("let the MDS join again once the work is over"))
-            .command(ceph_command(cluster, &format!("fs set {} joinable true", quoted(fs))))
+            .step(Command::changes(ceph_command(cluster, &format!("fs set {} joinable true", quoted(fs)))))
     } else {
         let laggy = trouble.laggy.iter().filter_map(|laggy| super::daemons(laggy).next()).filter(|_| !cluster.external);
         let remedy = Remedy::guided(say!("give each rank an MDS that answers, and the filesystem a standby"));
         laggy.fold(remedy, |remedy, (_, mds)| {
-            remedy.later("if it hangs, and does not replay its journal", &restart(ns, mds))
+            remedy.step(restart(ns, mds).when("if it hangs, and does not replay its journal"))
         })
     };
     let ranks = map.map(|map| {

@@ -12,7 +12,7 @@ use crate::lang::listed;
 use crate::objects::ceph::{FsDump, FsEntry, Mds};
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// Tells why no standby becomes active. Not where an MDS is active, none waits, or Ceph says itself what is wrong: a rank is
 /// damaged, or the filesystem was failed by a command.
@@ -39,8 +39,8 @@ pub(super) fn refused(
 }
 
 /// The command that restarts an MDS.
-pub(super) fn restart(ns: &str, mds: &str) -> String {
-    format!("kubectl -n {ns} rollout restart deployment {}", quoted(&format!("rook-ceph-mds-{mds}")))
+pub(super) fn restart(ns: &str, mds: &str) -> Command {
+    Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {}", quoted(&format!("rook-ceph-mds-{mds}"))))
 }
 
 fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&CephCluster>) -> (Text, Remedy) {
@@ -55,19 +55,24 @@ fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&
         let remedy = Remedy::proved(say!(
             "run the MDS with the Ceph release that served the filesystem before, or a later one: set spec.cephVersion.image of the CephCluster"
         ));
-        return (why, remedy.later("with the image of before", &image("<image>")));
+        return (why, remedy.step(Command::disrupts(image("<image>")).when("with the image of before")));
     }
     if map.ranks.is_empty() && object.is_some_and(has_no_mds_for_new) {
         let why = say!("Ceph 16.2.6 finds every MDS incompatible with a filesystem that is new");
         let remedy = Remedy::proved(say!(
             "set spec.cephVersion.image of the CephCluster to the mended image quay.io/ceph/ceph:v16.2.6-20210918, or to 16.2.7 or later; the operator then replaces the daemons, and an MDS becomes active by itself"
         ));
-        return (why, remedy.later("if the nodes pull from quay.io", &image("quay.io/ceph/ceph:v16.2.6-20210918")));
+        return (
+            why,
+            remedy.step(
+                Command::disrupts(image("quay.io/ceph/ceph:v16.2.6-20210918")).when("if the nodes pull from quay.io"),
+            ),
+        );
     }
     if refuses_others && standbys.iter().all(foreign) {
         let why = say!("they belong to another filesystem (mds_join_fs), and this one refuses them");
         let remedy = Remedy::proved(say!("let the filesystem take any standby again, or start MDS pods of its own"))
-            .command(ceph_command(cluster, &format!("fs set {fs} refuse_standby_for_another_fs false")));
+            .step(Command::changes(ceph_command(cluster, &format!("fs set {fs} refuse_standby_for_another_fs false"))));
         return (why, remedy);
     }
     let newer = standbys.iter().map(|mds| missing(&mds.compat.incompat, &map.compat.incompat)).min_by_key(Vec::len);
@@ -76,14 +81,14 @@ fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&
         let remedy = Remedy::proved(say!(
             "set one rank and switch standby-replay off, so that the filesystem can move to their release; the operator restores both after the update"
         ))
-        .command(ceph_command(cluster, &format!("fs set {fs} allow_standby_replay false")))
-        .command(ceph_command(cluster, &format!("fs set {fs} max_mds 1")));
+        .step(Command::changes(ceph_command(cluster, &format!("fs set {fs} allow_standby_replay false"))))
+        .step(Command::disrupts(ceph_command(cluster, &format!("fs set {fs} max_mds 1"))));
         return (why, remedy);
     }
     // More MDS pods would wait like these.
     let remedy = Remedy::proved(say!("restart one of these MDS, so that the monitors judge it anew"));
     let first = standbys.iter().take(1).filter(|_| !cluster.external).map(|mds| restart(&cluster.ns, &mds.name));
-    (say!("fs dump does not say why"), first.fold(remedy, Remedy::command))
+    (say!("fs dump does not say why"), remedy.steps(first))
 }
 
 /// The features of one set that the other lacks.

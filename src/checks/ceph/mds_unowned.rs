@@ -10,7 +10,7 @@ use crate::lang::listed;
 use crate::objects::ceph::{FsDump, FsEntry};
 use crate::objects::rook::Filesystem;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// The filesystem of this name, if nothing asks Rook for its MDS.
 pub(super) fn entry<'d>(
@@ -57,8 +57,8 @@ pub(super) fn explain(facts: &Facts<'_>, entry: &FsEntry, finding: Finding) -> R
         },
     });
     let remedy = Remedy::proved(cure)
-        .command(format!("echo {} | kubectl create -f -", quoted(&manifest.to_string())))
-        .command(ceph_command(cluster, &format!("fs set {} joinable true", quoted(name))));
+        .step(Command::changes(format!("echo {} | kubectl create -f -", quoted(&manifest.to_string()))))
+        .step(Command::changes(ceph_command(cluster, &format!("fs set {} joinable true", quoted(name)))));
     let missing = Evidence::field(&object, "metadata", "not found");
     Ok(Finding { summary, remedy, objects: vec![object], detail: None, ..finding }.evidence([missing]).lacks(Some(&[])))
 }

@@ -5,6 +5,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known};
 use crate::objects::ceph::Status;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -90,5 +91,5 @@ fn remedy(cluster: &Cluster, rows: &[PodRow]) -> Remedy {
     };
     let remedy = Remedy::guided(say!("bring a mgr pod up: Ceph then makes it active by itself"));
     let delete = format!("kubectl -n {} delete pod {}", cluster.ns, row.name);
-    if row.status == "Running" { remedy.later("if it hangs", &delete) } else { remedy }
+    if row.status == "Running" { remedy.step(Command::disrupts(delete).when("if it hangs")) } else { remedy }
 }

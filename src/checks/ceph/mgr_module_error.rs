@@ -6,7 +6,7 @@ use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::ceph::HealthCheck;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -73,7 +73,7 @@ fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, has_standby: bool
         let remedy = Remedy::guided(say!(
             "fail over to the standby mgr, which loads the module again; disable a module that nobody needs"
         ))
-        .command(ceph_command(cluster, "mgr fail"));
+        .step(Command::disrupts(ceph_command(cluster, "mgr fail")));
         if cluster.external { remedy } else { remedy.auto() }
     } else if has_standby {
         Remedy::guided(say!(
@@ -83,11 +83,12 @@ fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, has_standby: bool
         Remedy::guided(say!(
             "restart the only mgr at a quiet time, as no standby can take over, or disable a module that nobody needs"
         ))
-        .later("at a quiet time", &ceph_command(cluster, "mgr fail"))
+        .step(Command::disrupts(ceph_command(cluster, "mgr fail")).when("at a quiet time"))
     };
     let optional = modules.iter().filter(|name| !ALWAYS_ON.contains(name)).take(3);
     let disables = optional.map(|name| ceph_command(cluster, &format!("mgr module disable {}", quoted(name))));
-    let remedy = disables.fold(remedy, |remedy, disable| remedy.later("if nobody needs it", &disable));
+    let remedy =
+        disables.fold(remedy, |remedy, disable| remedy.step(Command::changes(disable).when("if nobody needs it")));
     of_codes(cluster, Severity::Warning, &[(code, check)], summary, remedy).detail(code)
 }
 

@@ -6,6 +6,7 @@ use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::ceph::Status;
 use crate::objects::kube::Pod;
 use crate::say;
+use crate::shell::Command;
 
 /// Whether no OSD reports, though all are there.
 fn hears_nothing(status: &Status) -> bool {
@@ -49,7 +50,7 @@ pub(super) fn explain(facts: &Facts<'_>, status: &Status, finding: Finding) -> R
     let remedy = Remedy::proved(say!(
         "Set spec.network.dualStack of the CephCluster to false: the operator starts the mgr again with the address that it has. The data is whole. If another operator writes the CephCluster (OpenShift Data Foundation), update that one, or it sets dualStack again"
     ))
-    .command(patch_cluster(facts.cluster()?, r#""network":{"dualStack":false}"#));
+    .step(Command::disrupts(patch_cluster(facts.cluster()?, r#""network":{"dualStack":false}"#)));
     let ips = pod.status.pod_ips.iter().map(|it| it.ip.as_str()).collect::<Vec<_>>().join(", ");
     let told = format!("{ips}, and --ms-bind-ipv4, --ms-bind-ipv6 are true");
     let told = Evidence::field(&ObjectRef::pod(pod), "status.podIPs", told);

@@ -9,7 +9,7 @@ use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both, known};
 use crate::lang::listed;
 use crate::objects::ceph::{CrushRule, OsdDf, Pool, Status};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 use crate::state::State;
 
 /// Below this share of all space an uneven use harms nobody.
@@ -130,6 +130,6 @@ fn remedy(cluster: &Cluster, overlap: &Overlap<'_>) -> Remedy {
     let sets = replicated
         .filter_map(|pool| Some(format!("osd pool set {} crush_rule {}", quoted(&pool.pool_name), quoted(rule?))));
     let worked = ceph_command(cluster, "osd pool autoscale-status");
-    sets.fold(remedy, |remedy, set| remedy.command(ceph_command(cluster, &set)))
-        .later("it has worked when this lists the pools", &worked)
+    sets.fold(remedy, |remedy, set| remedy.step(Command::changes(ceph_command(cluster, &set))))
+        .step(Command::reads(worked).when("it has worked when this lists the pools"))
 }

@@ -6,6 +6,7 @@ use crate::checks::osd::shared_ports;
 use crate::facts::{Cluster, Facts, Gap};
 use crate::objects::ceph::{HealthCheck, Status};
 use crate::say;
+use crate::shell::Command;
 
 /// One group may wait for anything.
 const SOME: usize = 2;
@@ -41,8 +42,8 @@ fn of_several(cluster: &Cluster) -> Remedy {
     Remedy::proved(say!(
         "all OSDs are up, so see which of them the groups wait for. If it is one, mark it down: it is up again in seconds and peers anew. If there are several, repair the network between them (ports 6800 to 7568, MTU). Never mark an OSD lost or set min_size 1 instead"
     ))
-    .command(ceph_command(cluster, "osd blocked-by"))
-    .later("if one OSD blocks them", &ceph_command(cluster, "osd down <id>"))
+    .step(Command::reads(ceph_command(cluster, "osd blocked-by")))
+    .step(Command::disrupts(ceph_command(cluster, "osd down <id>")).when("if one OSD blocks them"))
 }
 
 fn of_one(cluster: &Cluster, osd: i64, finding: Finding) -> Finding {
@@ -56,7 +57,7 @@ fn of_one(cluster: &Cluster, osd: i64, finding: Finding) -> Finding {
         "restart osd.{}: the others then serve its data, and it comes back within a minute. If it hangs again, look at its disk (smartctl, dmesg on its node) and at its network. Give no OSD up for lost",
         osd
     ))
-    .command(restart);
+    .step(Command::disrupts(restart));
     Finding { summary, remedy, ..finding }.at([Place::daemon("osd", osd.to_string())])
 }
 

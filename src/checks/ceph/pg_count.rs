@@ -5,6 +5,7 @@ use crate::checks::opr::failures::{Said, still_failing};
 use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known};
 use crate::objects::ceph::HealthCheck;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -76,7 +77,7 @@ fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, severity: Severit
     let summary = say!("the number of placement groups does not fit: {}", check.summary.message);
     let remedy =
         Remedy::guided(say!("see which pg_num the autoscaler suggests, then let it set that, or set it by hand"))
-            .command(ceph_command(cluster, "osd pool autoscale-status"));
+            .step(Command::reads(ceph_command(cluster, "osd pool autoscale-status")));
     of_codes(cluster, severity, &[(code, check)], summary, remedy).detail(code)
 }
 

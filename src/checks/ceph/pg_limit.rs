@@ -7,6 +7,7 @@ use crate::check::{Evidence, Finding, Remedy};
 use crate::checks::opr::{OPERATOR, operator_log};
 use crate::facts::{Cluster, Facts, Gap, Settled, both, optional};
 use crate::say;
+use crate::shell::Command;
 
 /// Whether a command ended because of that. Its exit status is an errno, and 34 is ERANGE. Ceph also returns that for an
 /// invalid `pg_num` or `pgp_num`, so where its message is quoted, it must name the limit.
@@ -56,6 +57,6 @@ pub(super) fn remedy(cluster: &Cluster) -> Remedy {
     Remedy::proved(say!(
         "remove pools that nobody uses, let the autoscaler lower pg_num of the others, or add OSDs; where the OSDs have the memory, raise mon_max_pg_per_osd. The operator tries again by itself"
     ))
-    .command(ceph_command(cluster, "osd pool autoscale-status"))
-    .later("only where the OSDs have the memory", &raise)
+    .step(Command::reads(ceph_command(cluster, "osd pool autoscale-status")))
+    .step(Command::changes(raise).when("only where the OSDs have the memory"))
 }

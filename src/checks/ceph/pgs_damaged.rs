@@ -9,6 +9,7 @@ use crate::lang::{Listed, clauses, listed};
 use crate::objects::ceph::{Health, HealthCheck, OsdTree};
 use crate::objects::kube::Deployment;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -88,10 +89,12 @@ fn inconsistent(
             "replace the disk of osd.{}: take the OSD out, wait until all placement groups are active+clean and safe-to-destroy agrees, then remove it and put in a new disk. A repair helps only until the next scrub; it restores the copies for now",
             osd
         ))
-        .command(ceph_command(cluster, &format!("osd out osd.{osd}")));
-        let remedy = repairs.fold(remedy, |remedy, repair| remedy.later("for now", &repair));
-        let remedy =
-            remedy.later("when all are active+clean", &ceph_command(cluster, &format!("osd safe-to-destroy {osd}")));
+        .step(Command::disrupts(ceph_command(cluster, &format!("osd out osd.{osd}"))));
+        let remedy = repairs.fold(remedy, |remedy, repair| remedy.step(Command::changes(repair).when("for now")));
+        let remedy = remedy.step(
+            Command::reads(ceph_command(cluster, &format!("osd safe-to-destroy {osd}")))
+                .when("when all are active+clean"),
+        );
         return Ok(finding(summary, remedy)
             .at([Place::daemon("osd", osd)])
             .evidence([Evidence::ceph("health detail", line)]));
@@ -103,18 +106,22 @@ fn inconsistent(
             "run ceph pg repair, which rewrites the bad copies from the good ones. Then check the disk of osd.{} (SMART, the kernel log of its host): after a read error replace it if more follow",
             bad.osd
         ));
-        let remedy = repairs.fold(remedy, Remedy::command);
+        let remedy = remedy.steps(repairs.map(Command::changes));
         return Ok(finding(summary, remedy).at([Place::daemon("osd", bad.osd)]).evidence(bad.evidence));
     }
     let mut remedy = Remedy::proved(say!(
         "first find the OSD with the bad copy: the list shows errors for its shard; SMART and the kernel log of its host tell more. Only if a single OSD has bad copies, run ceph pg repair with the group's id"
     ));
     for group in groups.iter().take(3) {
-        remedy =
-            remedy.command(data_command(facts, &format!("rados list-inconsistent-obj {group} --format=json-pretty"))?);
+        remedy = remedy.step(Command::reads(data_command(
+            facts,
+            &format!("rados list-inconsistent-obj {group} --format=json-pretty"),
+        )?));
     }
     let repairs = repairs.chain(groups.is_empty().then(|| ceph_command(cluster, "pg repair <pg>")));
-    let remedy = repairs.fold(remedy, |remedy, repair| remedy.later("only if a single OSD has bad copies", &repair));
+    let remedy = repairs.fold(remedy, |remedy, repair| {
+        remedy.step(Command::changes(repair).when("only if a single OSD has bad copies"))
+    });
     Ok(finding(say!("copies of objects in {} differ or cannot be read: {}", names, told(&codes)), remedy))
 }
 
@@ -156,14 +163,14 @@ fn not_found(
             "start {} again, whose Deployment is scaled to 0: the newest copies are most likely there. Never mark objects as lost before all OSDs were tried",
             listed(stopped.iter().map(|id| format!("osd.{id}")))
         ));
-        start.fold(remedy, Remedy::command)
+        remedy.steps(start.map(Command::changes))
     } else {
         Remedy::proved(say!(
             "bring back every OSD that may have the newest copy, those that are down or were taken out lately first; never mark objects as lost before all were tried"
         ))
     };
     let lists = groups.iter().take(3).map(|group| ceph_command(cluster, &format!("pg {group} list_unfound")));
-    let remedy = lists.fold(remedy, Remedy::command);
+    let remedy = remedy.steps(lists.map(Command::reads));
     let codes = raised(health, &["OBJECT_UNFOUND", "PG_DAMAGED"]);
     let (pools, names) = pools(facts, &codes, groups, blind)?;
     let summary = say!("no available OSD has the newest copy of objects in {}: {}", names, told(&codes));

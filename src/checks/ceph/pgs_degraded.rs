@@ -10,6 +10,7 @@ use crate::checks::osd::{crush_name, names};
 use crate::facts::{Facts, Gap, Settled, both, known, optional};
 use crate::objects::ceph::{HealthCheck, OsdTree, PgMap, Pool, Status};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -95,13 +96,16 @@ fn at_rest(facts: &Facts<'_>, code: &HealthCheck, pools: &[&Pool]) -> Result<Rem
         let way = say!(
             "all OSDs are up, and the rules have room for every copy: unset a flag that holds recovery, or let the groups peer anew"
         );
-        return Ok(advice(way).later("if no flag holds recovery", &ceph_command(cluster, &format!("pg repeer {pg}"))));
+        return Ok(advice(way).step(
+            Command::disrupts(ceph_command(cluster, &format!("pg repeer {pg}"))).when("if no flag holds recovery"),
+        ));
     }
     if !out.is_empty() && !is_roomy {
         let way =
             say!("all OSDs are up, but some are out ({}): take in those that are healthy", names(out.iter().copied()));
         let commands = out.iter().map(|osd| ceph_command(cluster, &format!("osd in {osd}")));
-        return Ok(commands.fold(advice(way), |remedy, take_in| remedy.later("if it is healthy", &take_in)));
+        return Ok(commands
+            .fold(advice(way), |remedy, take_in| remedy.step(Command::disrupts(take_in).when("if it is healthy"))));
     }
     let remedy = advice(match short {
         Some((pool, copies)) => {
@@ -109,7 +113,7 @@ fn at_rest(facts: &Facts<'_>, code: &HealthCheck, pools: &[&Pool]) -> Result<Rem
         }
         None => say!("all OSDs are up: make room on those that are full, and add OSDs where a copy has no place"),
     });
-    Ok(if cluster.external { remedy } else { remedy.later("when new disks are in", &restart(&cluster.operator_ns)) })
+    Ok(if cluster.external { remedy } else { remedy.step(restart(&cluster.operator_ns).when("when new disks are in")) })
 }
 
 /// Whether it will last more than half a day, or does not go on at all.

@@ -7,7 +7,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::objects::ceph::{HealthCheck, Pool};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -81,9 +81,9 @@ fn restore_shards(cluster: &Cluster, pool: &Pool) -> Remedy {
         "Start the OSDs that are down first. Only if they are lost for good, lower min_size of the erasure-coded pool {} until it has recovered, and never below k of its profile: one more failure in that time loses data. With fewer than k shards left, only the missing OSDs bring the data back",
         &pool.pool_name
     ))
-    .command(ceph_command(cluster, &format!("osd erasure-code-profile get {}", quoted(&pool.erasure_code_profile))))
-    .later("only if the missing OSDs are lost for good, and k shards are left", &min_size("<k>"))
-    .later("when the PGs have recovered", &min_size(&pool.min_size.to_string()))
+    .step(Command::reads(ceph_command(cluster, &format!("osd erasure-code-profile get {}", quoted(&pool.erasure_code_profile)))))
+    .step(Command::destroys(min_size("<k>")).when("only if the missing OSDs are lost for good, and k shards are left"))
+    .step(Command::changes(min_size(&pool.min_size.to_string())).when("when the PGs have recovered"))
 }
 
 /// Peering ends by itself within seconds, unless something else is in the message.

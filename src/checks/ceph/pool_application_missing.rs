@@ -8,7 +8,7 @@ use crate::facts::{Cluster, Facts, Gap, optional};
 use crate::lang::listed;
 use crate::objects::ceph::HealthCheck;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -63,8 +63,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// The code with no detail that could be read.
 fn unnamed(cluster: &Cluster, code: &HealthCheck, severity: Severity) -> Finding {
-    let remedy = Remedy::proved(say!("find the pools without an application, and who uses them"))
-        .later("for each of them", &ceph_command(cluster, "osd pool application enable <pool> <application>"));
+    let remedy = Remedy::proved(say!("find the pools without an application, and who uses them")).step(
+        Command::changes(ceph_command(cluster, "osd pool application enable <pool> <application>"))
+            .when("for each of them"),
+    );
     let summary = say!("{}, and Ceph does not name them", code.summary.message);
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
         .evidence([Evidence::ceph("health detail", &code.summary.message)])
@@ -89,7 +91,7 @@ fn finding(
         ),
         [(application, by)] => {
             let remedy = Remedy::proved(say!("enable the application {} on pool {}", application, pool))
-                .command(enable(&quoted(application)));
+                .step(Command::changes(enable(&quoted(application))));
             (
                 say!("pool {} has no application; {} uses it as {}", pool, by.join(", "), application),
                 if cluster.external { remedy } else { remedy.auto() },
@@ -98,8 +100,8 @@ fn finding(
         [] => (
             say!("pool {} has no application, and nothing here says what it is for", pool),
             Remedy::proved(say!("find out who uses the pool, then enable rbd, cephfs, rgw or a name of your own"))
-                .later("if it holds block images", &enable("rbd"))
-                .later("otherwise", &enable("<application>")),
+                .step(Command::changes(enable("rbd")).when("if it holds block images"))
+                .step(Command::changes(enable("<application>")).when("otherwise")),
         ),
         several => (
             say!(
@@ -109,7 +111,9 @@ fn finding(
             ),
             several.iter().fold(
                 Remedy::proved(say!("decide which application the pool belongs to; a pool should serve one")),
-                |remedy, (application, _)| remedy.later("one of these", &enable(&quoted(application))),
+                |remedy, (application, _)| {
+                    remedy.step(Command::changes(enable(&quoted(application))).when("one of these"))
+                },
             ),
         ),
     };

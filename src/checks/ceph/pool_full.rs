@@ -7,7 +7,7 @@ use crate::checks::osd::osd_capacity;
 use crate::facts::{Cluster, Facts, Gap};
 use crate::objects::ceph::{Health, HealthCheck};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -74,9 +74,9 @@ fn by_quota(cluster: &Cluster, told: &[Told<'_>]) -> Option<Finding> {
     let summary =
         say!("the quota of pool {} is used up or nearly so", names.iter().copied().collect::<Vec<_>>().join(", "));
     let remedy = Remedy::proved(say!("delete data or raise the quota: in the CephBlockPool or CephFilesystem if it is set there, else with ceph osd pool set-quota"))
-        .command(ceph_command(cluster, "df detail"));
+        .step(Command::reads(ceph_command(cluster, "df detail")));
     let remedy = names.iter().take(3).fold(remedy, |remedy, name| {
-        remedy.command(ceph_command(cluster, &format!("osd pool get-quota {}", quoted(name))))
+        remedy.step(Command::reads(ceph_command(cluster, &format!("osd pool get-quota {}", quoted(name)))))
     });
     Some(finding(cluster, "quota", summary, remedy, told).lacks(Some(&[])))
 }
@@ -98,7 +98,7 @@ fn no_space(cluster: &Cluster, health: &Health, told: &[Told<'_>]) -> Option<Fin
 fn bare(cluster: &Cluster, code: &str, check: &HealthCheck) -> Finding {
     let summary = say!("{}: {}", code, check.summary.message);
     let remedy = Remedy::guided(say!("see which pools are full: by quota or by space"))
-        .command(ceph_command(cluster, "df detail"));
+        .step(Command::reads(ceph_command(cluster, "df detail")));
     finding(cluster, code, summary, remedy, &[(code, check, "")])
 }
 

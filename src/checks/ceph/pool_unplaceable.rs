@@ -12,7 +12,7 @@ use crate::lang::listed;
 use crate::objects::ceph::{CrushRule, Health, OsdTree, Pool, Step, TreeNode, Versions};
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -213,9 +213,12 @@ fn other_class<'t>(rule: &'t CrushRule, tree: &'t OsdTree, room: &Room<'_>) -> O
 }
 
 /// The commands that give an OSD another device class.
-pub(crate) fn set_class(cluster: &Cluster, osd: i64, class: &str) -> String {
+pub(crate) fn set_class(cluster: &Cluster, osd: i64, class: &str) -> Command {
     let off = ceph_command(cluster, &format!("osd crush rm-device-class osd.{osd}"));
-    format!("{off} && {}", ceph_command(cluster, &format!("osd crush set-device-class {} osd.{osd}", quoted(class))))
+    Command::disrupts(format!(
+        "{off} && {}",
+        ceph_command(cluster, &format!("osd crush set-device-class {} osd.{osd}", quoted(class)))
+    ))
 }
 
 fn of_other_class(cluster: &Cluster, pool: &Pool, rule: &CrushRule, other: &OtherClass<'_>) -> Finding {
@@ -234,7 +237,7 @@ fn of_other_class(cluster: &Cluster, pool: &Pool, rule: &CrushRule, other: &Othe
         bucket
     ));
     let remedy = osds.iter().take(3).fold(remedy, |remedy, osd| {
-        remedy.later(&format!("only if the disk of osd.{} is {wanted}", osd.id), &set_class(cluster, osd.id, wanted))
+        remedy.step(set_class(cluster, osd.id, wanted).when(format!("only if the disk of osd.{} is {wanted}", osd.id)))
     });
     let said = format!("size {}, min_size {}, crush_rule {}", pool.size, pool.min_size, rule.rule_name);
     let seen = Evidence::ceph("osd tree", format!("{bucket}: {}", classes().collect::<Vec<_>>().join(", ")));
@@ -308,7 +311,7 @@ fn with_fewer_copies(facts: &Facts<'_>, pool: &Pool, copies: usize, finding: Fin
         // An owner that was not seen would write its own size back.
         None => return Ok(finding),
     };
-    let remedy = finding.remedy.clone().later(&format!("if {copies} copies are enough"), &command);
+    let remedy = finding.remedy.clone().step(Command::disrupts(command).when(format!("if {copies} copies are enough")));
     Ok(Finding { remedy, ..finding })
 }
 
@@ -322,9 +325,9 @@ fn strict(cluster: &Cluster, pool: &Pool, stops: bool) -> Finding {
     let lower = ceph_command(cluster, &format!("osd pool set {} min_size {}", quoted(&pool.pool_name), pool.size - 1));
     let remedy = Remedy::proved(say!("lower min_size by one, unless somebody wants it so"));
     let remedy = if pool.size > 2 {
-        remedy.command(lower)
+        remedy.step(Command::changes(lower))
     } else {
-        remedy.later("if writes to a single copy are acceptable", &lower)
+        remedy.step(Command::destroys(lower).when("if writes to a single copy are acceptable"))
     };
     let severity = if stops { Severity::Warning } else { Severity::Info };
     finding(cluster, pool, severity, summary, remedy, &[format!("size {}, min_size {}", pool.size, pool.min_size)])

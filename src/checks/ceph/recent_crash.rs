@@ -7,6 +7,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::{Facts, Gap, Settled};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -52,8 +53,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
         let remedy = || {
             Remedy::guided(say!("read the report and archive it once it is understood"))
-                .later("to read them, with an id that ceph crash ls lists", &ceph_command(cluster, "crash info <id>"))
-                .command(ceph_command(cluster, "crash archive-all"))
+                .step(
+                    Command::reads(ceph_command(cluster, "crash info <id>"))
+                        .when("to read them, with an id that ceph crash ls lists"),
+                )
+                .step(Command::changes(ceph_command(cluster, "crash archive-all")))
         };
         let object = ObjectRef::cluster(cluster);
         if daemons.is_empty() {

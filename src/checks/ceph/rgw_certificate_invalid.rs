@@ -10,6 +10,7 @@ use crate::knowledge::Step;
 use crate::objects::kube::Event;
 use crate::objects::rook::ObjectStore;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -149,7 +150,7 @@ fn finding(store: &ObjectStore, told: Evidence) -> Option<Finding> {
     let severity = if failure.serves { Severity::Warning } else { Severity::Critical };
     let summary = say!("object store {}: {}", name, failure.why());
     let restart = format!("kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={name}");
-    let remedy = Remedy::guided(failure.cure()).command(restart);
+    let remedy = Remedy::guided(failure.cure()).step(Command::disrupts(restart));
     let reference =
         Evidence::field(&object, "spec.gateway.sslCertificateRef", if secret.is_empty() { "none" } else { secret });
     Some(Finding::new(severity, object, summary, remedy).since(told.at).evidence([told, reference]))

@@ -9,6 +9,7 @@ use crate::checks::opr::{older, operator_object};
 use crate::facts::{Facts, Gap, Select, Settled, both, kinds};
 use crate::objects::rook::{ObjectStore, ObjectZone};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -103,7 +104,10 @@ fn absent(facts: &Facts<'_>, store: &ObjectStore) -> Result<Finding, Gap> {
             say!("object store {} has no gateway: its zone {} does not exist as a CephObjectZone", name, zone);
         let other = r#"--type merge -p '{"spec":{"zone":{"name":"<zone>"}}}'"#;
         let remedy = Remedy::guided(say!("create the CephObjectZone {}, or name the right one in spec.zone", zone))
-            .later("if the name is wrong", &format!("kubectl -n {ns} patch cephobjectstore {name} {other}"));
+            .step(
+                Command::disrupts(format!("kubectl -n {ns} patch cephobjectstore {name} {other}"))
+                    .when("if the name is wrong"),
+            );
         Finding::critical(object.clone(), summary, remedy)
     } else {
         let (remedy, replicas) = without_pod(facts, ns, &deployment)?;

@@ -7,7 +7,7 @@ use crate::check::{Evidence, Finding, Remedy};
 use crate::facts::{Facts, Gap, both, optional};
 use crate::objects::ceph::CrushRule;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// `CRUSH_MAX_RULES`
 const MOST: usize = 256;
@@ -48,7 +48,7 @@ pub(crate) fn explain(facts: &Facts<'_>, error: &str, finding: Finding) -> Resul
         "delete CRUSH rules that no pool uses: Rook makes one for each pool, and leaves it when the pool goes or takes another. The operator then goes on by itself"
     ));
     let remedy = idle.iter().take(SHOWN).fold(remedy, |remedy, rule| {
-        remedy.command(ceph_command(cluster, &format!("osd crush rule rm {}", quoted(&rule.rule_name))))
+        remedy.step(Command::changes(ceph_command(cluster, &format!("osd crush rule rm {}", quoted(&rule.rule_name)))))
     });
     let told = format!("{} rules; {} pools use {} of them", rules.len(), pools.len(), used.len());
     Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence([Evidence::ceph("osd crush rule dump", told)]))

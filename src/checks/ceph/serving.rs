@@ -11,6 +11,7 @@ use crate::facts::{Facts, Gap, Unknown, kinds, optional};
 use crate::lang::{Listed, listed};
 use crate::objects::kube::{Deployment, Pod};
 use crate::say;
+use crate::shell::Command;
 
 /// The pods of one service that no other stands in for.
 #[derive(Default)]
@@ -65,8 +66,8 @@ pub(super) fn without_pod(facts: &Facts<'_>, ns: &str, deployment: &str) -> Resu
     let read = optional(facts.object::<Deployment>(ns, deployment))?;
     let replicas = read.flatten().map(|it| it.spec.replicas.unwrap_or(1));
     let remedy = match (read, replicas) {
-        (None, _) => start.later("if it is scaled to 0", &scale),
-        (_, Some(0)) => start.later("if no maintenance is going on", &scale),
+        (None, _) => start.step(Command::changes(scale).when("if it is scaled to 0")),
+        (_, Some(0)) => start.step(Command::changes(scale).when("if no maintenance is going on")),
         _ => Remedy::advice(say!(
             "repair what keeps the Deployment {} from being made, or from making its pod",
             deployment

@@ -5,6 +5,7 @@ use crate::check::{Evidence, Finding, Remedy};
 use crate::facts::{Facts, Gap, Settled};
 use crate::objects::ceph::{Health, Status};
 use crate::say;
+use crate::shell::Command;
 
 pub(super) const CODE: &str = "PG_SLOW_SNAP_TRIMMING";
 const FLAG: &str = "nosnaptrim";
@@ -27,7 +28,7 @@ pub(super) fn explain(facts: &Facts<'_>, health: &Health, finding: Finding) -> R
     let broken = finding.summary.clone();
     if let Some(flags) = health.checks.get("OSDMAP_FLAGS").filter(|it| it.summary.message.contains(FLAG)) {
         let remedy = Remedy::proved(say!("unset the flag {}: the space is then freed by itself", FLAG))
-            .command(ceph_command(cluster, &format!("osd unset {FLAG}")));
+            .step(Command::changes(ceph_command(cluster, &format!("osd unset {FLAG}"))));
         let summary = say!("{}, because the flag {} forbids it", broken, FLAG);
         let flags = Evidence::ceph("health detail", &flags.summary.message);
         return Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence([flags]));
@@ -43,6 +44,6 @@ pub(super) fn explain(facts: &Facts<'_>, health: &Health, finding: Finding) -> R
         "let the PGs with a queue peer anew (ceph pg repeer), or restart the OSDs one by one, each time with all PGs clean: they then go on trimming. Upgrade Ceph to the newest patch release, as it is a bug if they stop again"
     ));
     let repeer = longest(&finding).map(|pg| ceph_command(cluster, &format!("pg repeer {pg}")));
-    let remedy = repeer.into_iter().fold(remedy, Remedy::command);
+    let remedy = remedy.steps(repeer.map(Command::disrupts));
     Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence([pg_states(status)]))
 }

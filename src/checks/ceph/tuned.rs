@@ -15,6 +15,7 @@ use crate::lang::{clauses, listed};
 use crate::objects::ceph::Setting;
 use crate::objects::kube::ConfigMap;
 use crate::say;
+use crate::shell::Command;
 
 /// The ConfigMap with what Rook puts into `ceph.conf`.
 const OVERRIDE: &str = "rook-config-override";
@@ -242,18 +243,20 @@ fn told(facts: &Facts<'_>, broken: Text, found: &[Blamed<'_>], finding: Finding)
     let in_spec: Vec<Value> = in_spec.collect();
     if !in_spec.is_empty() {
         let patch = Value::Array(in_spec);
-        remedy = remedy.command(format!("kubectl -n {ns} patch cephcluster {name} --type=json -p '{patch}'"));
+        remedy =
+            remedy.step(Command::changes(format!("kubectl -n {ns} patch cephcluster {name} --type=json -p '{patch}'")));
     }
     if found.iter().any(|one| one.by == By::File) {
-        remedy = remedy.command(format!("kubectl -n {ns} edit configmap {OVERRIDE}"));
+        remedy = remedy.step(Command::changes(format!("kubectl -n {ns} edit configmap {OVERRIDE}")));
     }
     for one in found.iter().filter(|one| one.by != By::File) {
         let Setting { name, value, .. } = one.set;
         if one.other.is_some() {
-            remedy = remedy.command(ceph_command(cluster, &format!("config set global {name} {}", plain(value))));
+            remedy = remedy
+                .step(Command::changes(ceph_command(cluster, &format!("config set global {name} {}", plain(value)))));
         }
         for set in one.all() {
-            remedy = remedy.command(ceph_command(cluster, &format!("config rm {} {name}", who(set))));
+            remedy = remedy.step(Command::changes(ceph_command(cluster, &format!("config rm {} {name}", who(set)))));
         }
     }
     let evidence = found.iter().flat_map(|one| one.all().take(SHOWN).map(|set| (one.by, set))).map(|(by, set)| {

@@ -5,6 +5,7 @@ use crate::facts::{Facts, Gap};
 use crate::lang::clauses;
 use crate::objects::ceph::{Health, Mute};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -44,10 +45,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let remedy = Remedy::advice(say!("unmute what should show again"));
     let plain =
         |mute: &&Mute| mute.code.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_');
-    let remedy =
-        health.mutes.iter().filter(plain).take(4).fold(remedy, |remedy, mute| {
-            remedy.command(ceph_command(cluster, &format!("health unmute {}", mute.code)))
-        });
+    let remedy = health.mutes.iter().filter(plain).take(4).fold(remedy, |remedy, mute| {
+        remedy.step(Command::changes(ceph_command(cluster, &format!("health unmute {}", mute.code))))
+    });
     let finding = Finding::info(ObjectRef::cluster(cluster), summary, remedy)
         .evidence(told.iter().map(|told| Evidence::ceph("health detail", told.english())));
     Ok(Answered::judged(vec![finding]))

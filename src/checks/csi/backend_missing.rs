@@ -11,7 +11,7 @@ use crate::objects::ceph::{FsDump, Pool};
 use crate::objects::kube::StorageClass;
 use crate::objects::rook::{BlockPool, Filesystem};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// A pool or filesystem that is made together with its class takes some minutes.
 const PATIENCE: SignedDuration = SignedDuration::from_mins(5);
@@ -162,10 +162,10 @@ fn finding(
             Remedy::advice(say!("repair what keeps the operator from making what {} asks for", resource))
         }
         None if fitting.is_empty() => Remedy::proved(new_class)
-            .command(format!("kubectl get storageclass {0} -o yaml > {0}.yaml", class.metadata.name)),
+            .step(Command::reads(format!("kubectl get storageclass {0} -o yaml > {0}.yaml", class.metadata.name))),
         None => fitting.iter().take(3).fold(Remedy::proved(new_class), |remedy, other| {
             let change = json!({"parameters": {*parameter: other}});
-            remedy.later(&format!("to use {}", quoted(other)), &class_anew(&class.metadata.name, &change))
+            remedy.step(class_anew(&class.metadata.name, &change).when(format!("to use {}", quoted(other))))
         }),
     };
     let resource = asked.map(|(resource, _)| resource.clone());

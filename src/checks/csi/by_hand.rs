@@ -9,7 +9,7 @@ use crate::facts::tables::VolumeRow;
 use crate::facts::{Facts, Gap, Unknown, kinds};
 use crate::objects::kube::PersistentVolume;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// The drivers of those of these volumes that are Ceph's, by the name of the volume.
 pub(super) fn drivers<'s>(
@@ -48,13 +48,13 @@ pub(super) fn explain(facts: &Facts<'_>, row: &VolumeRow, said: &str, finding: F
             "Create a copy of the Secret, {}, with userID and userKey in place of adminID and adminKey: the operator overwrites its own. Then recreate the PersistentVolume with the copy as nodeStageSecretRef, which cannot be changed; with the reclaim policy Retain its data stays in Ceph",
             copy
         ))
-        .command(format!("kubectl -n {ns} get secret {} -o yaml | sed -E {renamed} | kubectl create -f -", quoted(name)))
-        .command(format!("kubectl get pv {0} -o yaml > {0}.yaml", row.name))
+        .step(Command::changes(format!("kubectl -n {ns} get secret {} -o yaml | sed -E {renamed} | kubectl create -f -", quoted(name))))
+        .step(Command::reads(format!("kubectl get pv {0} -o yaml > {0}.yaml", row.name)))
     } else {
         let keys = r#"'{"stringData":{"userID":"<user>","userKey":"<key>"}}'"#;
-        Remedy::proved(say!("Add userID and userKey to the Secret; the kubelet tries again by itself")).later(
-            "with the Ceph user, without client., and its key",
-            &format!("kubectl -n {ns} patch secret {} -p {keys}", quoted(name)),
+        Remedy::proved(say!("Add userID and userKey to the Secret; the kubelet tries again by itself")).step(
+            Command::changes(format!("kubectl -n {ns} patch secret {} -p {keys}", quoted(name)))
+                .when("with the Ceph user, without client., and its key"),
         )
     };
     let object = ObjectRef::new(kinds::PERSISTENT_VOLUME, "", &row.name);

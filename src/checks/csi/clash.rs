@@ -11,6 +11,7 @@ use crate::facts::{Facts, Gap, Select, Settled};
 use crate::lang::{Listed, listed};
 use crate::objects::kube::{Node, Taint, condition};
 use crate::say;
+use crate::shell::Command;
 
 /// At most this many pods or nodes of a workload are named.
 const SHOWN: usize = 4;
@@ -58,7 +59,7 @@ impl Clash<'_> {
             self.listeners.iter().filter(|it| it.plugin.is_none() && !it.metadata.name.starts_with("rook-ceph-"));
         strangers.fold(remedy, |remedy, Listener { kind, metadata, container, .. }| {
             let edit = format!("kubectl -n {} edit {} {}", metadata.namespace, kind.kind.to_lowercase(), metadata.name);
-            remedy.later(&format!("to give container {container} another port"), &edit)
+            remedy.step(Command::disrupts(edit).when(format!("to give container {container} another port")))
         })
     }
 
@@ -85,10 +86,10 @@ impl Clash<'_> {
         let off = |plugin: Plugin<'_>| patch_driver(ns, plugin.driver(), r#""controllerPlugin":{"hostNetwork":false}"#);
         match version {
             Some(version) if version >= (1, 20, 0) => {
-                self.plugins().filter(Plugin::is_controller).fold(remedy, |remedy, it| remedy.later(WHEN, &off(it)))
+                self.plugins().filter(Plugin::is_controller).fold(remedy, |remedy, it| remedy.step(off(it).when(WHEN)))
             }
             Some(version) if version < (1, 18, 3) => {
-                remedy.later(WHEN, &configure(ns, r#""ROOK_ENFORCE_HOST_NETWORK":"false""#))
+                remedy.step(configure(ns, r#""ROOK_ENFORCE_HOST_NETWORK":"false""#).when(WHEN))
             }
             _ => remedy,
         }
@@ -108,13 +109,13 @@ impl Clash<'_> {
                 let remedy = Remedy::proved(say!(
                     "upgrade Rook to v1.18.3 or later, which no longer sets `liveness` on the Drivers. Until then take the controller plugins off the host network (ROOK_ENFORCE_HOST_NETWORK), but only if pods reach monitors and OSDs from the pod network: this moves every other pod of Rook as well. Do not edit a Driver: Rook overwrites it"
                 ));
-                let remedy = remedy.later("by Rook's upgrade guide, to v1.18.3 or later", &upgrade(ns, "<release>"));
+                let remedy = remedy.step(upgrade(ns, "<release>").when("by Rook's upgrade guide, to v1.18.3 or later"));
                 return self.off_host_network(remedy, ns, version);
             }
         };
         let drivers: BTreeSet<&str> = self.plugins().map(|plugin| plugin.driver()).collect();
         let patches = drivers.into_iter().map(|driver| patch_driver(ns, driver, r#""liveness":null"#));
-        patches.fold(Remedy::proved(summary), Remedy::command)
+        Remedy::proved(summary).steps(patches)
     }
 
     /// `DaemonSet rook-ceph/csi-rbdplugin and Deployment rook-ceph/csi-rbdplugin-provisioner`

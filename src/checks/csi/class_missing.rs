@@ -10,6 +10,7 @@ use crate::facts::{Facts, Gap, Unknown, both};
 use crate::lang::listed;
 use crate::objects::kube::Claim;
 use crate::say;
+use crate::shell::Command;
 
 pub(super) fn findings(facts: &Facts<'_>, rows: &[ClaimRow], blind: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let (classes, volumes) = both(facts.storage_classes(), facts.volumes())?;
@@ -64,7 +65,7 @@ fn finding(class: &str, claims: &[&Claim], count: usize, ceph: &[&str]) -> Optio
     let copy = serde_json::json!({"metadata": {"name": class, "annotations": null, "labels": null}});
     let remedy = ceph.iter().take(2).fold(remedy, |remedy, other| {
         let when = format!("to serve the claims as they are, by a copy of {other}");
-        remedy.later(&when, &format!("{} | kubectl create -f -", class_with(other, &copy)))
+        remedy.step(Command::changes(format!("{} | kubectl create -f -", class_with(other, &copy))).when(&when))
     });
     let finding = about(Severity::Warning, &objects, summary, remedy)?
         .at(objects.iter().map(|object| claim_place(&object.namespace, &object.name)))

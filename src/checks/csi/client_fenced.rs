@@ -14,6 +14,7 @@ use crate::objects::ceph::{OsdDump, host};
 use crate::objects::csi_addons::NetworkFence;
 use crate::objects::kube::Event;
 use crate::say;
+use crate::shell::Command;
 
 const FENCES: &str = "networkfences.csiaddons.openshift.io";
 /// Until then an old mount may write what it still holds.
@@ -85,8 +86,8 @@ fn by_fence(fence: &NetworkFence, nodes: &[NodeRow]) -> Option<Finding> {
         "make sure that {} was rebooted after the fence was set (an old mount may hold data of before), then lift the fence, and delete it once its result is Succeeded",
         names
     ))
-    .later(REBOOTED, &format!(r#"kubectl patch {FENCES} {name} --type merge -p '{{"spec":{{"fenceState":"Unfenced"}}}}'"#))
-    .later("it has worked when this prints Succeeded", &format!("kubectl get {FENCES} {name} -o jsonpath='{{.status.result}}'"));
+    .step(Command::changes(format!(r#"kubectl patch {FENCES} {name} --type merge -p '{{"spec":{{"fenceState":"Unfenced"}}}}'"#)).when(REBOOTED))
+    .step(Command::reads(format!("kubectl get {FENCES} {name} -o jsonpath='{{.status.result}}'")).when("it has worked when this prints Succeeded"));
     let addresses = held.iter().map(|node| Evidence::field(&ObjectRef::node(&node.name), "InternalIP", &node.address));
     let finding = Finding::critical(object.clone(), summary, remedy)
         .also(held.iter().map(|node| ObjectRef::node(&node.name)))
@@ -115,7 +116,7 @@ fn by_error(cluster: &Cluster, node: &NodeRow, events: &[&Event], dump: &OsdDump
     ));
     let lift = range.as_ref().map(|range| format!("range rm {range}")).or(single.map(|entry| format!("rm {entry}")));
     let lift = lift.map(|words| ceph_command(cluster, &format!("osd blocklist {words}")));
-    let remedy = lift.iter().fold(remedy, |remedy, lift| remedy.later(REBOOTED, lift));
+    let remedy = remedy.steps(lift.map(|lift| Command::changes(lift).when(REBOOTED)));
     let entry = range.as_ref().or(single).map(|entry| Evidence::ceph("osd dump", format!("blocklist: {entry}")));
     Some(
         Finding::critical(ObjectRef::node(name), summary, remedy)

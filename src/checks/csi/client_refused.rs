@@ -11,7 +11,7 @@ use crate::facts::{Facts, Gap, LogLine, Settled, Unknown, both, optional};
 use crate::knowledge;
 use crate::objects::kube::{ConfigMap, ContainerStatus, Pod};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -172,8 +172,8 @@ fn finding(facts: &Facts<'_>, group: &[Client<'_>]) -> Result<Option<Finding>, G
             let remedy = Remedy::open(say!(
                 "if the quoted line says Permission denied, give the program the key that Ceph has for its user; if Operation not permitted, give that user the rights that it lacks; if it times out, give the program the present addresses of the monitors"
             ))
-            .later("for its key and rights", &ceph(format!("auth get {user}")))
-            .later("with all rights that it has and needs, as these replace them", &ceph(format!("auth caps {user} mon '<rights>' osd '<rights>'")));
+            .step(Command::reads(ceph(format!("auth get {user}"))).when("for its key and rights"))
+            .step(Command::changes(ceph(format!("auth caps {user} mon '<rights>' osd '<rights>'"))).when("with all rights that it has and needs, as these replace them"));
             let endpoints = optional(facts.object::<ConfigMap>(ns, ENDPOINTS))?.flatten();
             monitors = endpoints.and_then(|map| {
                 Some(Evidence::field(&ObjectRef::of::<ConfigMap>(&map.metadata), "data.data", map.data.get("data")?))

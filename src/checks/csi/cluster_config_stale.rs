@@ -12,6 +12,7 @@ use crate::objects::ceph::host;
 use crate::objects::ceph_csi::CephConnection;
 use crate::objects::kube::{ConfigMap, StorageClass};
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 
 pub(crate) use crate::products::rook::MON_ENDPOINTS as ENDPOINTS;
@@ -182,8 +183,8 @@ fn rewrite(ns: &str, layout: &Layout, config: Option<&ConfigMap>) -> Remedy {
         key,
         writer
     ))
-    .command(format!("kubectl -n {ns} get configmap {name} -o yaml > {name}.yaml"))
-    .command(format!("kubectl -n {ns} edit configmap {name}"));
+    .step(Command::reads(format!("kubectl -n {ns} get configmap {name} -o yaml > {name}.yaml")))
+    .step(Command::changes(format!("kubectl -n {ns} edit configmap {name}")));
     restart(remedy, ns, writer)
 }
 
@@ -284,6 +285,6 @@ pub(super) fn of_id(id: &str, classes: &[&StorageClass], summary: Text, remedy: 
 
 fn restart(remedy: Remedy, ns: &str, writer: &str) -> Remedy {
     remedy
-        .command(format!("kubectl -n {ns} rollout restart deployment {writer}"))
-        .command(format!("kubectl -n {ns} rollout status deployment {writer} --timeout=10m"))
+        .step(Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {writer}")))
+        .step(Command::reads(format!("kubectl -n {ns} rollout status deployment {writer} --timeout=10m")))
 }

@@ -7,7 +7,7 @@ use crate::facts::{Facts, Gap};
 use crate::objects::kube::{Claim, PersistentVolume, StorageClass};
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// The claim that a new one copies, directly or by a snapshot of it.
 fn source<'s>(facts: &Facts<'s>, claim: &Claim) -> Result<Option<&'s Claim>, Gap> {
@@ -64,10 +64,10 @@ pub(super) fn explain(
         "Ceph copies volumes within one filesystem only. Make the claim anew with the StorageClass of its source, {}; or make an empty volume and copy the files with a pod that mounts both (rsync)",
         other
     ))
-    .later("if the claim is still Pending, and so has no data", &format!(
+    .step(Command::destroys(format!(
         "kubectl -n {ns} patch pvc {name} --type merge -p {} --dry-run=client -o yaml | kubectl replace --force -f -",
         quoted(&json!({"metadata": {"annotations": null}, "spec": {"storageClassName": other}}).to_string())
-    ));
+    )).when("if the claim is still Pending, and so has no data"));
     let told = Evidence::field(&object, "spec.dataSource", format!("{} {}", from.kind, from.name));
     Ok(Finding { summary, remedy, ..finding }.evidence([told]).lacks(Some(&[])))
 }

@@ -11,6 +11,7 @@ use crate::lang::listed;
 use crate::objects::csi_addons::CsiAddonsNode;
 use crate::objects::kube::Pod;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -136,7 +137,10 @@ fn missing(facts: &Facts<'_>, lacking: &[(Plugin<'_>, &PodRow)]) -> Result<Optio
     );
     let remedy =
         Remedy::open(say!("repair what the sidecar complains of, then delete the pod: its sidecar registers again"))
-            .later("if it names no error that lasts", &format!("kubectl -n {ns} delete pod {}", names.join(" ")));
+            .step(
+                Command::disrupts(format!("kubectl -n {ns} delete pod {}", names.join(" ")))
+                    .when("if it names no error that lasts"),
+            );
     let log = optional(facts.log(ns, name, "csi-addons"))?;
     let error = log.and_then(|log| log.lines.iter().rfind(|line| line.text.starts_with(['E', 'F'])));
     Ok(about(Severity::Warning, &objects, summary, remedy).map(|finding| {

@@ -5,6 +5,7 @@ use crate::check;
 use crate::check::{Answered, Remedy};
 use crate::facts::{Facts, Gap};
 use crate::say;
+use crate::shell::Command;
 
 const SWITCH_OFF: &str = r#""CSI_ENABLE_CSIADDONS":"false""#;
 
@@ -66,14 +67,14 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
         Some(version) if version >= (1, 20, 0) => Remedy::proved(say!(
             "remove this layout's Deployments and DaemonSets once the ceph-csi-operator serves their drivers: from v1.20 on Rook neither manages them nor reads the CSI keys of rook-ceph-operator-config"
         ))
-        .later("when the new plugins are Ready", &remove_classic(ns, clash)),
+        .step(remove_classic(ns, clash).when("when the new plugins are Ready")),
         Some(version) if knows_ports(version) && clash.ends_without_provisioners() => roll_out(
             Remedy::proved(say!(
                 "give the provisioners' CSI-Addons ports of their own, {} and {}, which no template on the host network takes; their default is 9070 in every version. The operator rolls it out within a minute",
                 rbd,
                 cephfs
             ))
-            .command(set_ports),
+            .step(set_ports),
             ns,
         )
         .auto(),
@@ -83,7 +84,7 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
                 rbd,
                 cephfs
             ))
-            .command(configure(ns, &format!(r#""CSIADDONS_PORT":"{rbd}""#))),
+            .step(configure(ns, &format!(r#""CSIADDONS_PORT":"{rbd}""#))),
             ns,
         ),
         Some((major, minor, patch)) => Remedy::proved(say!(
@@ -92,29 +93,29 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
             rbd,
             cephfs
         ))
-        .command(switch_off)
-        .later("after the upgrade", &set_ports_again),
+        .step(switch_off)
+        .step(set_ports_again.when("after the upgrade")),
         None => roll_out(Remedy::proved(say!(
             "with Rook v1.16.5, v1.17.0 or later set CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT to free ports, {} and {}; with an older one upgrade first, or switch CSI-Addons off (CSI_ENABLE_CSIADDONS) until then",
             rbd,
             cephfs
         ))
-        .command(set_ports), ns),
+        .step(set_ports), ns),
     })
 }
 
-fn remove_classic(ns: &str, clash: &Clash<'_>) -> String {
+fn remove_classic(ns: &str, clash: &Clash<'_>) -> Command {
     let classic = clash.plugins().filter(|plugin| !plugin.is_of_csi_operator());
     let names: Vec<String> =
         classic.map(|it| format!("{}/{}", it.kind.kind.to_lowercase(), it.metadata.name)).collect();
-    format!("kubectl -n {ns} delete {}", names.join(" "))
+    Command::disrupts(format!("kubectl -n {ns} delete {}", names.join(" ")))
 }
 
 /// Any change of its ConfigMap makes the operator deploy CSI again (`pkg/operator/ceph/csi/predicate.go`); only a key that was
 /// taken out needs a restart, as the operator keeps its last value.
 fn roll_out(remedy: Remedy, ns: &str) -> Remedy {
     ["csi-rbdplugin-provisioner", "csi-cephfsplugin-provisioner"].into_iter().fold(remedy, |remedy, name| {
-        remedy.command(format!("kubectl -n {ns} rollout status deployment {name} --timeout=10m"))
+        remedy.step(Command::reads(format!("kubectl -n {ns} rollout status deployment {name} --timeout=10m")))
     })
 }
 
@@ -138,7 +139,7 @@ fn of_csi_operator(ns: &str, clash: &Clash<'_>, version: Option<Version>) -> Rem
         return Remedy::proved(say!(
             "upgrade Rook to 1.18 or later: its ceph-csi-operator gives each CSI-Addons sidecar its own port, the installed one uses 9070 for all. Until then switch CSI-Addons off if nobody needs it"
         ))
-        .command(configure(ns, SWITCH_OFF));
+        .step(configure(ns, SWITCH_OFF));
     }
     let remedy = if clash.is_foreign() {
         clash.edit_strangers(Remedy::proved(say!(

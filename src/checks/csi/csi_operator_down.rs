@@ -8,6 +8,7 @@ use crate::objects::ceph_csi::ClientProfile;
 use crate::objects::kube::{Deployment, Pod, condition};
 use crate::products::ceph_csi::MANAGER;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -65,7 +66,7 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     if is_off {
         let summary = say!("the ceph-csi-operator is scaled to 0: changes to drivers and monitors do not reach CSI");
         let remedy = Remedy::proved(say!("ask who scaled it down, and scale it up"))
-            .command(format!("kubectl -n {ns} scale deployment {MANAGER} --replicas=1"));
+            .step(Command::changes(format!("kubectl -n {ns} scale deployment {MANAGER} --replicas=1")));
         let evidence = Evidence::field(&object, "spec.replicas", "0");
         return Ok(Some(Finding::warning(object, summary, remedy).evidence([evidence])));
     }
@@ -75,7 +76,9 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     let ends: Vec<Evidence> = opened.seen.iter().filter_map(|(_, pod)| ended(pod)).collect();
     let remedy = if ends.iter().any(|end| end.excerpt.contains("OOMKilled")) {
         Remedy::proved(say!("raise the memory limit of container manager: it is killed at its limit again and again"))
-            .command(format!("kubectl -n {ns} set resources deployment {MANAGER} -c manager --limits=memory=512Mi"))
+            .step(Command::disrupts(format!(
+                "kubectl -n {ns} set resources deployment {MANAGER} -c manager --limits=memory=512Mi"
+            )))
     } else {
         Remedy::open(say!("repair what keeps its pod from being Ready; running drivers continue to work"))
     };

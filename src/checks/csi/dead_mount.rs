@@ -16,6 +16,7 @@ use crate::objects::ceph::host;
 use crate::objects::kube::{Claim, ContainerStatus, Pod, StorageClass};
 use crate::products::ceph_csi::family;
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 
 pub(super) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) -> Result<Option<Reason>, Gap> {
@@ -57,10 +58,10 @@ fn shut_out(facts: &Facts<'_>, at: &Use<'_>) -> Result<Option<Reason>, Gap> {
         "Move the pods with Ceph volumes away from {}, or reboot it. Its volumes share one client, which stays shut out as long as one of them is mounted, also when the entry has run out. No data in Ceph is harmed. See then why it was shut out: mostly the node did not answer for some minutes, or another one took its volume over",
         name
     ))
-    .command(format!("kubectl cordon {name}"))
-    .command(format!("kubectl -n {ns} delete pod {pod}"))
-    .later("if other pods there use Ceph volumes", &format!("kubectl drain {name} --ignore-daemonsets"))
-    .later("when no pod there uses a Ceph volume any more", &format!("kubectl uncordon {name}"));
+    .step(Command::changes(format!("kubectl cordon {name}")))
+    .step(Command::disrupts(format!("kubectl -n {ns} delete pod {pod}")))
+    .step(Command::disrupts(format!("kubectl drain {name} --ignore-daemonsets")).when("if other pods there use Ceph volumes"))
+    .step(Command::changes(format!("kubectl uncordon {name}")).when("when no pod there uses a Ceph volume any more"));
     Ok(Some(Reason { lacks: Some(&[State::Client]), ..Reason::new(why, remedy, evidence) }))
 }
 
@@ -133,7 +134,8 @@ fn ended(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, 
         )
     };
     let names: Vec<&str> = cut_off.iter().map(|pod| pod.metadata.name.as_str()).collect();
-    let remedy = Remedy::proved(cure).command(format!("kubectl -n {ns} delete pod {}", names.join(" ")));
+    let remedy =
+        Remedy::proved(cure).step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", names.join(" "))));
     let state = if killed.is_some() { "started anew after OOMKilled" } else { "started" };
     let object = ObjectRef::pod(server.pod);
     let evidence = Evidence::field(&object, format!("container {}", server.status.name), state).at(Some(server.since));

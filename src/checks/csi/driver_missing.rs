@@ -11,6 +11,7 @@ use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::{ConfigMap, Event, StorageClass};
 use crate::products::ceph_csi::install_drivers;
 use crate::say;
+use crate::shell::Command;
 
 /// Rook deploys CSI within minutes after the CephCluster is made.
 const PATIENCE: SignedDuration = SignedDuration::from_mins(10);
@@ -110,16 +111,13 @@ fn absent(
     let remedy = match (off, of_admin) {
         (Some((key, is, wanted)), _) => {
             Remedy::guided(say!("change the operator's setting {} from {} if these volumes are needed", key, is))
-                .command(configure(ns, &format!("\"{key}\":\"{wanted}\"")))
+                .step(configure(ns, &format!("\"{key}\":\"{wanted}\"")))
         }
         (None, Some((major, minor, patch))) => Remedy::guided(say!(
             "apply csi-operator.yaml and operator.yaml of the release again, or the Helm chart ceph-csi-drivers: from Rook 1.20 on the administrator makes the Driver resources"
         ))
-        .later(
-            "with Helm, if that chart is not installed, and with driver names that begin with the operator's namespace",
-            &install_drivers(ns, &format!("v{major}.{minor}.{patch}")),
-        )
-        .later("without Helm, with your own copies", "kubectl apply -f csi-operator.yaml -f operator.yaml"),
+        .step(Command::disrupts(install_drivers(ns, &format!("v{major}.{minor}.{patch}"))).when("with Helm, if that chart is not installed, and with driver names that begin with the operator's namespace"))
+        .step(Command::disrupts("kubectl apply -f csi-operator.yaml -f operator.yaml").when("without Helm, with your own copies")),
         (None, None) => maker(facts)?,
     };
     let complaint = owner(facts)?.map_or(Ok(None), |owner| owner.complaint(facts, driver))?;

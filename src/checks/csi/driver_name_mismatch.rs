@@ -101,7 +101,7 @@ fn finding(driver: &str, users: &Users<'_>, drivers: &BTreeSet<&str>) -> Finding
     let remedy = match fitting.filter(|_| users.attachments.is_empty()) {
         Some(other) => classes.iter().fold(remedy, |remedy, class| {
             let anew = class_anew(&class.name, &serde_json::json!({"provisioner": other}));
-            remedy.later("if its clusterID and Secrets are of a cluster that this driver serves", &anew)
+            remedy.step(anew.when("if its clusterID and Secrets are of a cluster that this driver serves"))
         }),
         None => remedy,
     };

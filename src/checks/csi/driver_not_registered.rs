@@ -12,6 +12,7 @@ use crate::facts::{Facts, Gap, Settled, both, kinds};
 use crate::lang::listed;
 use crate::objects::kube::{CsiNode, Event, Node};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -184,16 +185,16 @@ fn finding(suspect: &Suspect<'_>, lives_in_pod: bool, reason: Option<Reason>) ->
                     "drain {}, then restart its node plugin: a StorageClass mounts with rbd-nbd or ceph-fuse, whose mounts live in that pod and end with it",
                     node
                 ))
-                .command(format!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data && {restart}"))
-                .later("when its new pod is Ready", &format!("kubectl uncordon {node}"))
+                .step(Command::disrupts(format!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data && {restart}")))
+                .step(Command::changes(format!("kubectl uncordon {node}")).when("when its new pod is Ready"))
             } else {
                 Remedy::proved(say!(
                     "see whether ceph-fuse or rbd-nbd runs in the node plugin of {} on {}: if so, drain the node first, as their mounts end with the pod. Then restart the pod, which registers again. If that does not help, compare the kubelet's --root-dir with the path that the registrar uses",
                     driver,
                     node
                 ))
-                .command(format!("{} | grep -e ceph-fuse -e rbd-nbd", list_processes(ns, &row.name, driver)))
-                .later("if that prints nothing", &restart)
+                .step(Command::reads(format!("{} | grep -e ceph-fuse -e rbd-nbd", list_processes(ns, &row.name, driver))))
+                .step(Command::disrupts(restart).when("if that prints nothing"))
                 .auto()
             };
             (summary, remedy, Vec::new())

@@ -12,7 +12,7 @@ use crate::facts::Cluster;
 use crate::knowledge::{Failure, Step};
 use crate::products::ceph_csi::family;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 use crate::state::State;
 
 /// Why CSI refused, by the names in knowledge. Ordered: where several were seen the first is the one to act on, and words
@@ -67,8 +67,7 @@ impl Cause {
             Remedy::guided(self.failure().map_or_else(|| say!("repair what the quoted error names"), Failure::cure));
         let operator = restart(&cluster.operator_ns);
         let plugin = |node| restart_plugin(cluster, driver, node);
-        let later =
-            |when: &str, command: Option<String>| command.iter().fold(remedy.clone(), |it, run| it.later(when, run));
+        let later = |when: &str, command: Option<Command>| remedy.clone().steps(command.map(|it| it.when(when)));
         match self {
             Self::NotRegistered => later("if it runs there", node.and_then(|node| plugin(Some(node)))),
             Self::NotAttached => later("if they are Ready", plugin(None)),
@@ -77,24 +76,27 @@ impl Cause {
                 plugin(node),
             ),
             Self::Hangs => later("if Ceph answers and it still hangs", plugin(node)),
-            Self::InUse => remedy.later(
-                "if the node of the watcher is powered off for certain",
-                "kubectl taint nodes <node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
+            Self::InUse => remedy.step(
+                Command::disrupts(
+                    "kubectl taint nodes <node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
+                )
+                .when("if the node of the watcher is powered off for certain"),
             ),
-            Self::Fenced => {
-                remedy.later("when the node has rebooted", &ceph_command(cluster, "osd blocklist rm <address>"))
-            }
+            Self::Fenced => remedy.step(
+                Command::changes(ceph_command(cluster, "osd blocklist rm <address>"))
+                    .when("when the node has rebooted"),
+            ),
             _ if cluster.without_rook => remedy,
             Self::Secret | Self::Denied if cluster.external => import_again(remedy, &cluster.ns, None),
-            Self::Secret | Self::Denied => remedy.later("if the StorageClass names Rook's Secrets", &operator),
-            Self::Configuration => remedy.later("if the clusterID is right", &operator),
+            Self::Secret | Self::Denied => remedy.step(operator.when("if the StorageClass names Rook's Secrets")),
+            Self::Configuration => remedy.step(operator.when("if the clusterID is right")),
             _ => remedy,
         }
     }
 }
 
 /// The command that restarts a driver's plugin on a node, or else its controller, in either layout of Rook.
-pub(super) fn restart_plugin(cluster: &Cluster, driver: &str, node: Option<&str>) -> Option<String> {
+pub(super) fn restart_plugin(cluster: &Cluster, driver: &str, node: Option<&str>) -> Option<Command> {
     let family = family(driver).filter(|_| !cluster.without_rook)?;
     let (apps, on) = match node {
         Some(node) => {
@@ -102,7 +104,11 @@ pub(super) fn restart_plugin(cluster: &Cluster, driver: &str, node: Option<&str>
         }
         None => (format!("csi-{family}plugin-provisioner,{driver}-ctrlplugin"), String::new()),
     };
-    Some(format!("kubectl -n {} delete pod -l {}{on}", cluster.operator_ns, quoted(&format!("app in ({apps})"))))
+    Some(Command::disrupts(format!(
+        "kubectl -n {} delete pod -l {}{on}",
+        cluster.operator_ns,
+        quoted(&format!("app in ({apps})"))
+    )))
 }
 
 #[cfg(test)]

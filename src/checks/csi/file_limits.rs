@@ -8,7 +8,7 @@ use crate::checks::img::running;
 use crate::facts::{Cluster, Facts, Gap, Settled, optional};
 use crate::products::ceph_csi::family;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 use crate::state::State;
 
 /// Stray directories are split since (pull request 33479 of Ceph).
@@ -43,7 +43,7 @@ fn too_large(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Reason, Gap>
         ));
         return Ok(Reason::new(
             why,
-            remedy.later("with the size that is needed", &ceph_command(cluster, &raise)),
+            remedy.step(Command::changes(ceph_command(cluster, &raise)).when("with the size that is needed")),
             Vec::new(),
         ));
     };
@@ -54,7 +54,7 @@ fn too_large(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Reason, Gap>
         "Raise max_file_size of the filesystem, to {} for example: no data is changed, and files that are there stay as they are. Or use a block volume (RBD) for such large files",
         in_tebibytes(wanted)
     ))
-    .command(ceph_command(cluster, &format!("fs set {} max_file_size {wanted}", quoted(fs))));
+    .step(Command::changes(ceph_command(cluster, &format!("fs set {} max_file_size {wanted}", quoted(fs)))));
     let evidence = Evidence::ceph("fs dump", format!("{fs}: max_file_size {limit}"));
     Ok(Reason::new(why, remedy, vec![evidence]))
 }
@@ -96,7 +96,7 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
         let remedy = Remedy::proved(say!(
             "Spread the files over several folders, or delete some. Until then raise mds_bal_fragment_size_max by small steps: very large folders are a burden for MDS and OSDs"
         ))
-        .command(more);
+        .step(Command::changes(more));
         return Ok(Some(Reason::new(why, remedy, Vec::new())));
     }
     let releases = facts.ceph_cluster().settled()?.map(running).unwrap_or_default();
@@ -113,7 +113,7 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
             "Raise mds_bal_fragment_size_max by small steps, and delete the files in smaller parts. Delete old snapshots: what they still hold stays in the stray folders"
         ),
     };
-    Ok(Some(Reason::new(why, Remedy::proved(cure).command(more), Vec::new())))
+    Ok(Some(Reason::new(why, Remedy::proved(cure).step(Command::changes(more)), Vec::new())))
 }
 
 fn snapshots(cluster: &Cluster) -> Reason {
@@ -122,7 +122,7 @@ fn snapshots(cluster: &Cluster) -> Reason {
     let remedy = Remedy::proved(say!(
         "Delete snapshots that nobody needs (rmdir in the folder .snap), and keep fewer. If more are wanted, raise mds_max_snaps_per_dir by small steps"
     ))
-    .later("if more than 100 are wanted", &ceph_command(cluster, "config set mds mds_max_snaps_per_dir 150"));
+    .step(Command::changes(ceph_command(cluster, "config set mds mds_max_snaps_per_dir 150")).when("if more than 100 are wanted"));
     Reason::new(why, remedy, Vec::new())
 }
 

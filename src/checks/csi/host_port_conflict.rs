@@ -5,6 +5,7 @@ use crate::check;
 use crate::check::{Answered, Remedy};
 use crate::facts::{Facts, Gap};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -66,8 +67,11 @@ fn without_rook(clash: &Clash<'_>, found: &Clashes<'_>) -> Remedy {
 
 /// Adds the look at who holds the port outside of Kubernetes, which no API shows.
 fn on_host(clash: &Clash<'_>, remedy: Remedy) -> Remedy {
-    let node = clash.nodes().pop_first().unwrap_or_else(|| "the node".to_owned());
-    remedy.command(format!("ss -ltnp 'sport = :{}'  # on {node}", clash.port))
+    remedy.step(Command::reads(format!("ss -ltnp 'sport = :{}'", clash.port)).on(first_node(clash)))
+}
+
+fn first_node(clash: &Clash<'_>) -> String {
+    clash.nodes().pop_first().unwrap_or_else(|| "the node".to_owned())
 }
 
 fn remedy(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version: Option<Version>) -> Remedy {
@@ -80,8 +84,11 @@ fn remedy(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version: Option<Vers
             clash.port
         ));
         let remedy = clash.edit_strangers(on_host(clash, remedy));
-        return remedy
-            .later("there, if it is a service of the host that nobody needs", "systemctl disable --now <unit>");
+        return remedy.step(
+            Command::disrupts("systemctl disable --now <unit>")
+                .on(first_node(clash))
+                .when("if it is a service of the host that nobody needs"),
+        );
     }
     if clash.is_of_csi_operator() {
         return clash.without_liveness(ns, version);
@@ -89,7 +96,7 @@ fn remedy(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version: Option<Vers
     Remedy::proved(say!(
         "switch the liveness metrics off: in this layout a driver's node plugin and provisioner use the same port, so they cannot share a host"
     ))
-    .command(configure(ns, r#""CSI_ENABLE_LIVENESS":"false""#))
+    .step(configure(ns, r#""CSI_ENABLE_LIVENESS":"false""#))
 }
 
 /// A driver of the classic layout that is in the way of something else than itself can have another port for its
@@ -111,5 +118,5 @@ fn other_metrics_port(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version:
         plugin.driver(),
         port
     ));
-    Some(on_host(clash, remedy).command(configure(ns, &format!(r#""{key}":"{port}""#))))
+    Some(on_host(clash, remedy).step(configure(ns, &format!(r#""{key}":"{port}""#))))
 }

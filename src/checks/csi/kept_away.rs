@@ -14,6 +14,7 @@ use crate::facts::{Facts, Gap};
 use crate::lang::listed;
 use crate::objects::kube::{Node, Taint, Toleration};
 use crate::say;
+use crate::shell::Command;
 
 /// Nodes for which a pod of this plugin exists and has no place yet: its scheduling is CSI003's.
 pub(super) fn awaited<'s>(
@@ -53,7 +54,9 @@ pub(super) fn reason(facts: &Facts<'_>, plugin: &Plugin<'_>, node: &Node) -> Res
             let untaint = untaint.map(|taint| format!("kubectl taint node {name} {}:{}-", taint.key, taint.effect));
             Some(Reason {
                 words: say!("{} does not tolerate the taint {}", plugin.object(), listed(&written)),
-                remedy: untaint.fold(remedy, |remedy, untaint| remedy.later("or, if nobody needs the taint", &untaint)),
+                remedy: untaint.fold(remedy, |remedy, untaint| {
+                    remedy.step(Command::changes(untaint).when("or, if nobody needs the taint"))
+                }),
                 evidence: vec![
                     Evidence::field(&object, "spec.taints", written.join(", ")),
                     Evidence::field(&plugin.object(), "tolerations", told(&template.tolerations)),

@@ -10,6 +10,7 @@ use crate::facts::{Facts, Gap, Select, Unknown, both, kinds};
 use crate::lang::listed;
 use crate::objects::kube::{Claim, PersistentVolume, Pod};
 use crate::say;
+use crate::shell::Command;
 
 /// A pod that ends may take some minutes.
 const ENDING: SignedDuration = SignedDuration::from_mins(15);
@@ -81,8 +82,8 @@ fn deleted_volume(row: &VolumeRow, since: Timestamp) -> Finding {
     let remedy = Remedy::proved(say!(
         "Set its reclaim policy to Retain now: the data then stays in Ceph. A deletion cannot be taken back. So save the manifests of volume and claim, and create both again with the same volumeHandle when the application can stop"
     ))
-    .command(retain(&row.name))
-    .command(format!("kubectl get persistentvolume {} -o yaml > {}.yaml", row.name, row.name));
+    .step(retain(&row.name))
+    .step(Command::reads(format!("kubectl get persistentvolume {} -o yaml > {}.yaml", row.name, row.name)));
     Finding::warning(object.clone(), summary, remedy)
         .detail("kept")
         .at([Place::Volume(row.claim.clone())])
@@ -107,8 +108,8 @@ fn finding(facts: &Facts<'_>, claim: &Claim, volume: &VolumeRow, keepers: &Keepe
         let remedy = Remedy::proved(say!(
             "Delete these pods, or the jobs that made them: the claim then goes, and with it its data. If anybody still needs that, set the reclaim policy of its volume to Retain before (the first command). With ttlSecondsAfterFinished in their specification jobs take their pods away by themselves"
         ))
-        .command(retain)
-        .command(format!("kubectl -n {ns} delete pod {}", names.join(" ")));
+        .step(retain)
+        .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", names.join(" "))));
         (summary, remedy)
     } else if is_kept_by(BY_PODS) && is_in_use {
         let summary =
@@ -116,8 +117,8 @@ fn finding(facts: &Facts<'_>, claim: &Claim, volume: &VolumeRow, keepers: &Keepe
         let remedy = Remedy::proved(say!(
             "Set the reclaim policy of its volume to Retain now: the data then outlives the claim. A deletion cannot be taken back. So end these pods when it suits, take claimRef out of the volume, and create the claim again with volumeName set to it"
         ))
-        .command(retain)
-        .command(format!("kubectl -n {ns} get persistentvolumeclaim {name} -o yaml > {name}.yaml"));
+        .step(retain)
+        .step(Command::reads(format!("kubectl -n {ns} get persistentvolumeclaim {name} -o yaml > {name}.yaml")));
         (summary, remedy)
     } else if is_kept_by(BY_SNAPSHOTS) {
         let summary = say!("{} was deleted and does not go: a snapshot of it was begun and is not ready", object);

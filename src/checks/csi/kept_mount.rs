@@ -7,6 +7,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::{Pod, VolumeMount};
 use crate::say;
+use crate::shell::Command;
 
 /// Where the kubelet mounts volumes.
 const VOLUMES: &str = "/var/lib/kubelet/pods";
@@ -53,9 +54,11 @@ pub(super) fn explain(
     let remedy = Remedy::proved(say!(
         "Delete that pod: the volume is free at once, and attached to the other node by itself. Set mountPropagation: HostToContainer for that mount in its workload, or it happens again"
     ))
-    .command(format!("kubectl -n {ns} delete pod {name}"));
+    .step(Command::disrupts(format!("kubectl -n {ns} delete pod {name}")));
     let remedy = match pod.workload() {
-        Some((kind, owner)) => remedy.command(format!("kubectl -n {ns} edit {} {owner}", kind.to_lowercase())),
+        Some((kind, owner)) => {
+            remedy.step(Command::disrupts(format!("kubectl -n {ns} edit {} {owner}", kind.to_lowercase())))
+        }
         None => remedy,
     };
     let told =

@@ -13,6 +13,7 @@ use crate::facts::{Facts, Gap, both, optional};
 use crate::objects::ceph::{CrushRule, OsdDump, Pool};
 use crate::objects::kube::Event;
 use crate::say;
+use crate::shell::Command;
 
 /// Kinds of CRUSH rules that no kernel can compute: `msr_firstn` and `msr_indep`, of Squid and later.
 const MSR: [i64; 2] = [4, 5];
@@ -72,8 +73,8 @@ fn feature(facts: &Facts<'_>, pools: &BTreeSet<&str>) -> Result<Option<Feature>,
         let remedy = Remedy::proved(say!(
             "Set the balancer back to the mode upmap and remove the mappings: no data moves, and the pods then get their volumes by themselves. If the release does not know the last command yet, remove them one by one with \"ceph osd rm-pg-upmap-primary\" and the number of the placement group"
         ))
-        .command(ceph_command(cluster, "balancer mode upmap"))
-        .command(ceph_command(cluster, "osd rm-pg-upmap-primary-all"));
+        .step(Command::changes(ceph_command(cluster, "balancer mode upmap")))
+        .step(Command::disrupts(ceph_command(cluster, "osd rm-pg-upmap-primary-all")));
         let why = say!(
             "the read balancer of Ceph made {} pg-upmap-primary mappings, which the Ceph client of the Linux kernel does not know: it waits for the wrong OSDs",
             dump.pg_upmap_primaries.len()
@@ -86,7 +87,7 @@ fn feature(facts: &Facts<'_>, pools: &BTreeSet<&str>) -> Result<Option<Feature>,
         "Give pool {} a CRUSH rule without MSR steps, for a coded pool one of a profile without crush-osds-per-failure-domain: its data then moves. Or mount without the kernel: a StorageClass with mounter fuse (CephFS) or rbd-nbd (RBD)",
         name
     ))
-    .later("with such a rule, if data may move now", &ceph_command(cluster, &format!("osd pool set {} crush_rule <rule>", crate::shell::quoted(name))));
+    .step(Command::disrupts(ceph_command(cluster, &format!("osd pool set {} crush_rule <rule>", crate::shell::quoted(name)))).when("with such a rule, if data may move now"));
     let why = say!(
         "pool {} has the CRUSH rule {} of the kind MSR, which the Ceph client of the Linux kernel does not know",
         name,

@@ -5,6 +5,7 @@ use crate::facts::tables::VolumeRow;
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::PersistentVolume;
 use crate::say;
+use crate::shell::Command;
 
 /// A new volume needs one mount that writes, for its file system and its mode.
 const READ_ONLY: &[&str] = &["read-only file system", "write-protected"];
@@ -32,8 +33,8 @@ pub(super) fn explain(facts: &Facts<'_>, rows: &[&VolumeRow], said: &str, findin
         "Take the option out of spec.mountOptions of the PersistentVolume; the kubelet tries again by itself. Recreate the StorageClass {} without it, as its fields cannot be changed: no volume is affected. If a pod must only read, set readOnly: true in its volumeMounts",
         class
     ))
-    .command(format!("kubectl edit persistentvolume {name}"))
-    .command(format!("kubectl get storageclass {class} -o yaml > {class}.yaml"));
+    .step(Command::changes(format!("kubectl edit persistentvolume {name}")))
+    .step(Command::reads(format!("kubectl get storageclass {class} -o yaml > {class}.yaml")));
     let object = ObjectRef::of::<PersistentVolume>(&volume.metadata);
     let told = Evidence::field(&object, "spec.mountOptions", options.join(", "));
     Ok(Finding { summary, remedy, ..finding }.evidence([told]).lacks(Some(&[])))

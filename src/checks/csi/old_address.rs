@@ -13,6 +13,7 @@ use crate::lang::listed;
 use crate::objects::ceph::{Address, host};
 use crate::objects::kube::{PersistentVolume, Service};
 use crate::say;
+use crate::shell::Command;
 
 /// Who is meant by the addresses of a volume.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -123,9 +124,9 @@ pub(super) fn explain(facts: &Facts<'_>, rows: &[&VolumeRow], finding: Finding) 
         class,
         instead
     ))
-    .command(retain(name))
-    .command(format!("kubectl get persistentvolume {name} -o yaml > {name}.yaml"))
-    .command(format!("kubectl get storageclass {class} -o yaml > {class}.yaml"));
+    .step(retain(name))
+    .step(Command::reads(format!("kubectl get persistentvolume {name} -o yaml > {name}.yaml")))
+    .step(Command::reads(format!("kubectl get storageclass {class} -o yaml > {class}.yaml")));
     Ok(Finding { summary, remedy, ..finding }.evidence([told]).lacks(Some(&[])))
 }
 

@@ -7,7 +7,7 @@ use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Unknown};
 use crate::objects::kube::{Claim, StorageClass};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// Rook 1.4 no longer started it by itself, and 1.8 was the first without it.
 const FLEX: &[&str] = &["ceph.rook.io/block", "rook.io/block"];
@@ -42,7 +42,7 @@ fn finding(operator_ns: &str, class: &StorageClass, first: &ClaimRow, count: usi
         "delete the StorageClass and make it anew for the CSI driver {}, with clusterID, pool and secrets as in csi/rbd/storageclass.yaml of the installed Rook release; the claims that wait are then served. No volume that exists is touched by this",
         driver
     ))
-    .command(format!("kubectl get storageclass {0} -o yaml > {0}.yaml && kubectl delete storageclass {0}", quoted(name)));
+    .step(Command::changes(format!("kubectl get storageclass {0} -o yaml > {0}.yaml && kubectl delete storageclass {0}", quoted(name))));
     let object = ObjectRef::of::<StorageClass>(&class.metadata);
     let evidence = Evidence::field(&object, "provisioner", &class.provisioner);
     Finding::warning(object, summary, remedy).detail("flex").evidence([evidence])

@@ -10,6 +10,7 @@ use crate::lang::listed;
 use crate::objects::address::is_masked_name;
 use crate::objects::kube::{ConfigMap, StorageClass};
 use crate::say;
+use crate::shell::Command;
 
 /// Where ceph-csi looks for the file, and what it is called there (`internal/util/csiconfig.go`).
 const FOLDER: &str = "/etc/ceph-csi-config";
@@ -52,8 +53,8 @@ fn remedy(object: &ObjectRef) -> Remedy {
         KEY,
         object
     ))
-    .later("on the Ceph cluster, for its fsid and its monitors", "ceph mon dump")
-    .later("without Helm", &format!("kubectl -n {ns} edit configmap {name}"))
+    .step(Command::reads("ceph mon dump").on_external_ceph().when("for the fsid and the monitors"))
+    .step(Command::changes(format!("kubectl -n {ns} edit configmap {name}")).when("without Helm"))
 }
 
 /// Classes whose clusterID stands for no monitors, by that ID.

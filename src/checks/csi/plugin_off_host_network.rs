@@ -4,6 +4,7 @@ use crate::check::{Answered, Evidence, Finding, Remedy};
 use crate::facts::{Facts, Gap};
 use crate::lang::listed;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -42,9 +43,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         "put them on the host network at a quiet time, as this replaces the pods once more; then drain and reboot, one by one, the nodes where volumes hang"
     ));
     let remedy = if first.is_of_csi_operator() {
-        remedy.command(format!("kubectl -n {ns} edit drivers.csi.ceph.io"))
+        remedy.step(Command::disrupts(format!("kubectl -n {ns} edit drivers.csi.ceph.io")))
     } else {
-        remedy.command(configure(ns, r#""CSI_ENABLE_HOST_NETWORK":"true""#))
+        remedy.step(configure(ns, r#""CSI_ENABLE_HOST_NETWORK":"true""#))
     };
     let fields = off.iter().map(|plugin| Evidence::field(&plugin.object(), "spec.template.spec.hostNetwork", "false"));
     let others = off.iter().skip(1).map(|plugin| plugin.object());

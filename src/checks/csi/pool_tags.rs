@@ -7,7 +7,7 @@ use crate::facts::{Facts, Gap, both, optional};
 use crate::lang::listed;
 use crate::objects::ceph::Pool;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 const CEPHFS: &str = "cephfs";
 
@@ -46,7 +46,7 @@ pub(super) fn explain(facts: &Facts<'_>, group: &[Waiting<'_>], finding: Finding
     let remedy = pools.iter().fold(remedy, |remedy, (pool, tag)| {
         let words =
             format!("osd pool application set {} {CEPHFS} {tag} {}", quoted(&pool.pool_name), quoted(filesystem));
-        remedy.command(ceph_command(cluster, &words))
+        remedy.step(Command::changes(ceph_command(cluster, &words)))
     });
     let tags = pools.iter().map(|(pool, _)| {
         let tags = serde_json::to_string(&pool.application_metadata).unwrap_or_default();

@@ -131,7 +131,7 @@ fn finding(
             driver
         ));
         let restart = restart_plugin(cluster, driver, None);
-        let remedy = restart.iter().fold(remedy, |remedy, restart| remedy.later("if it is Ready and silent", restart));
+        let remedy = remedy.steps(restart.map(|restart| restart.when("if it is Ready and silent")));
         (say!("nobody provisions {} of {}: Pending, and no error was reported", names, driver), remedy)
     };
     let finding = about(Severity::Warning, &objects, summary, remedy)?

@@ -9,6 +9,7 @@ use crate::objects::ceph_csi::Driver;
 use crate::objects::kube::CsiDriver;
 use crate::products::ceph_csi::MANAGER;
 use crate::say;
+use crate::shell::Command;
 
 /// By this the ceph-csi-operator knows the CSIDrivers that it made. It leaves alone what does not have it, and deploys
 /// nothing of that name.
@@ -69,8 +70,8 @@ impl Owner<'_> {
         let remedy = Remedy::proved(say!(
             "delete the old CSIDriver objects and restart the ceph-csi-operator: it recreates them, and then the controllers and node plugins. No volume hangs on these objects"
         ))
-        .command(format!("kubectl delete csidriver {}", drivers.join(" ")))
-        .command(format!("kubectl -n {ns} rollout restart deployment {MANAGER}"));
+        .step(Command::changes(format!("kubectl delete csidriver {}", drivers.join(" "))))
+        .step(Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {MANAGER}")));
         let mark = |driver: &&str| {
             let object = objects.iter().find(|it| it.metadata.name == **driver)?;
             let owner = object.metadata.annotations.get(OWNER).map_or("none", String::as_str);

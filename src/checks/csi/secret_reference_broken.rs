@@ -9,7 +9,7 @@ use crate::checks::opr::restart;
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::kube::{Event, StorageClass};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -119,10 +119,10 @@ fn well_named(class: &StorageClass, home: &str) -> Option<Evidence> {
 }
 
 /// Recreates a class with the Secrets of another namespace. Nothing else can change its parameters.
-fn made_anew(class: &str, from: &str, to: &str) -> String {
-    format!(
+fn made_anew(class: &str, from: &str, to: &str) -> Command {
+    Command::changes(format!(
         "kubectl get storageclass {class} -o yaml | sed -E 's/(secret-namespace|clusterID): {from}$/\\1: {to}/' | kubectl replace --force -f -"
-    )
+    ))
 }
 
 /// The keys that CSI wants: those of CephFS had other names up to Rook 1.17.
@@ -169,7 +169,7 @@ fn finding(
         // The class may say anything; only a name belongs into a command.
         let is_name = !ns.is_empty() && ns.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
         let classes = classes.iter().filter(|_| is_name);
-        classes.fold(remedy, |remedy, class| remedy.command(made_anew(&class.name, ns, home)))
+        classes.fold(remedy, |remedy, class| remedy.step(made_anew(&class.name, ns, home)))
     } else if external {
         let remedy = Remedy::proved(say!(
             "run the import script again with the variables that the provider printed for the installed Rook release; restricted users have Secrets named after pool and cluster, and the class must name those"
@@ -180,7 +180,7 @@ fn finding(
             "restart the Rook operator: it then recreates {}, unless the CephCluster says skipUserCreation",
             name
         ))
-        .command(restart(&cluster.operator_ns))
+        .step(restart(&cluster.operator_ns))
     } else {
         let ([id, key], secret) = (wanted(group), quoted(name));
         let write = match flaw {
@@ -194,7 +194,7 @@ fn finding(
             "make {} with the keys of a Ceph user for CSI, or recreate the StorageClass with a Secret that exists",
             object
         ))
-        .later("with the Ceph user, without client., and its key", &write)
+        .step(Command::changes(write).when("with the Ceph user, without client., and its key"))
     };
     let newest = group.iter().max_by_key(|complaint| complaint.event.last_seen())?;
     let finding = Finding::warning(object, summary, remedy)

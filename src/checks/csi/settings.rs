@@ -9,7 +9,7 @@ use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::kube::ConfigMap;
 use crate::products::ceph_csi::family;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// A setting by the three names that it has.
 pub(super) struct Setting {
@@ -49,12 +49,12 @@ pub(super) fn fs_group_policy(driver: &str) -> Setting {
 /// What is to be changed, and how.
 pub(super) struct Change {
     pub place: Text,
-    pub commands: Vec<String>,
+    pub commands: Vec<Command>,
 }
 
 impl Change {
     pub fn add_to(self, remedy: Remedy) -> Remedy {
-        self.commands.into_iter().fold(remedy, Remedy::command)
+        remedy.steps(self.commands)
     }
 }
 
@@ -70,8 +70,9 @@ impl Setting {
         if version.is_some_and(|version| version >= (1, 20, 0)) {
             let spec = self.field.rsplit('.').fold(wanted.clone(), |within, key| json!({key: within}));
             let patch = quoted(&json!({"spec": spec}).to_string());
-            let command =
-                |driver: &&str| format!("kubectl -n {ns} patch drivers.csi.ceph.io {driver} --type merge -p {patch}");
+            let command = |driver: &&str| {
+                Command::disrupts(format!("kubectl -n {ns} patch drivers.csi.ceph.io {driver} --type merge -p {patch}"))
+            };
             let place = say!("`{}` of the Driver", self.field);
             return Ok(Change { place, commands: drivers.iter().map(command).collect() });
         }
@@ -92,7 +93,8 @@ impl Setting {
             }
             _ => say!("`{}` in the ConfigMap {}", key, OPERATOR_CONFIG),
         };
-        let command = format!("kubectl -n {ns} patch configmap {OPERATOR_CONFIG} --type merge -p {patch}");
+        let command =
+            Command::disrupts(format!("kubectl -n {ns} patch configmap {OPERATOR_CONFIG} --type merge -p {patch}"));
         Ok(Change { place, commands: vec![command] })
     }
 }

@@ -106,7 +106,7 @@ fn finding(facts: &Facts<'_>, flag: &str, pods: &[Unaware<'_>]) -> Result<Option
     let pinned = config.into_iter().flat_map(|config| &config.data).find(|(_, value)| *value == image);
     // The operator keeps the last value of a key that was taken out.
     let remedy = match pinned {
-        Some((key, _)) => remedy.command(configure(ns, &format!(r#""{key}":null"#))).command(restart(ns)),
+        Some((key, _)) => remedy.step(configure(ns, &format!(r#""{key}":null"#))).step(restart(ns)),
         None => remedy,
     };
     let config = ObjectRef::new(kinds::CONFIG_MAP, ns, OPERATOR_CONFIG);

@@ -11,6 +11,7 @@ use crate::facts::{Facts, Gap, OPEN_AT_MOST, Select, Settled, both, kinds, known
 use crate::objects::kube::{Event, Pod};
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -93,7 +94,7 @@ fn install(controllers: &[Plugin<'_>], parts: &[&str]) -> Remedy {
     parts.iter().fold(remedy, |remedy, part| {
         let apply =
             format!("kubectl apply -k 'https://github.com/kubernetes-csi/external-snapshotter//{part}?ref={release}'");
-        remedy.later("unless your distribution has an add-on for it", &apply)
+        remedy.step(Command::changes(apply).when("unless your distribution has an add-on for it"))
     })
 }
 

@@ -48,7 +48,7 @@ fn finding(controller: &Plugin<'_>, waiting: &[&VolumeSnapshot]) -> Option<Findi
             "set snapshotPolicy of Driver {} to volumeSnapshot; where the chart ceph-csi-drivers made it, in the values of the chart",
             driver
         ))
-        .command(patch_driver(ns, driver, r#""snapshotPolicy":"volumeSnapshot""#))
+        .step(patch_driver(ns, driver, r#""snapshotPolicy":"volumeSnapshot""#))
     } else {
         let key = if controller.is_of_family("cephfs") { "CEPHFS" } else { "RBD" };
         let key = format!("CSI_ENABLE_{key}_SNAPSHOTTER");
@@ -56,7 +56,7 @@ fn finding(controller: &Plugin<'_>, waiting: &[&VolumeSnapshot]) -> Option<Findi
             "set {} to true in the ConfigMap rook-ceph-operator-config (or in the values of the chart)",
             key
         ))
-        .command(configure(ns, &format!(r#""{key}":"true""#)))
+        .step(configure(ns, &format!(r#""{key}":"true""#)))
     };
     let containers: Vec<&str> = controller.template.spec.containers.iter().map(|it| it.name.as_str()).collect();
     let object = controller.object();

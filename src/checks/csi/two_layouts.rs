@@ -9,6 +9,7 @@ use crate::facts::{Facts, Gap, both, kinds};
 use crate::lang::listed;
 use crate::objects::kube::Meta;
 use crate::say;
+use crate::shell::Command;
 
 /// A migration takes the old workloads away within this time.
 const PATIENCE: SignedDuration = SignedDuration::from_mins(30);
@@ -82,7 +83,10 @@ fn layouts(old: &[&Plugin<'_>], new: &[&Plugin<'_>]) -> Option<Finding> {
     ));
     let remedy = old.iter().fold(remedy, |remedy, plugin| {
         let delete = format!("kubectl -n {ns} delete {} {}", plugin.kind.kind.to_lowercase(), plugin.metadata.name);
-        remedy.later("if the operator is set to the ceph-csi-operator, and no such mount lives in it", &delete)
+        remedy.step(
+            Command::disrupts(delete)
+                .when("if the operator is set to the ceph-csi-operator, and no such mount lives in it"),
+        )
     });
     let evidence = |plugin: &&Plugin<'_>| {
         Evidence::field(&plugin.object(), "status", format!("{} of {} ready", plugin.ready, plugin.wanted))

@@ -7,7 +7,7 @@ use crate::facts::tables::VolumeRow;
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::{Event, Pod};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// `user` holds the volume, if it can be seen who does.
 pub(super) fn finding(held: &Held<'_>, pod: &Pod, event: &Event, user: Option<&&Pod>) -> Finding {
@@ -65,26 +65,26 @@ fn remedy(claim: &str, node: &str, pod: &Pod, user: Option<&Pod>) -> Remedy {
         let can_move = pod.workload().is_some_and(|(kind, _)| kind != "DaemonSet");
         let Some(patch) = patch_template(pod, &there).filter(|_| can_move) else {
             return match kind {
-                "Deployment" | "StatefulSet" => remedy.later(
-                    &format!("to hand the volume over, if {owner} may stop"),
-                    &format!("kubectl -n {ns} scale {} {owner} --replicas=0", kind.to_lowercase()),
+                "Deployment" | "StatefulSet" => remedy.step(
+                    Command::disrupts(format!("kubectl -n {ns} scale {} {owner} --replicas=0", kind.to_lowercase()))
+                        .when(format!("to hand the volume over, if {owner} may stop")),
                 ),
                 _ => remedy,
             };
         };
-        return remedy.later(&format!("if both may use the files at once, and the other stays on {node}"), &patch);
+        return remedy.step(patch.when(format!("if both may use the files at once, and the other stays on {node}")));
     }
     if kind != "Deployment" {
         return Remedy::proved(say!(
             "run a single replica of {}, or give each replica its own claim: one volume is for one pod. All replicas can use one ReadWriteMany claim of a StorageClass for CephFS",
             format!("{kind} {owner}")
         ))
-        .command(format!("kubectl -n {ns} edit {} {owner}", kind.to_lowercase()));
+        .step(Command::disrupts(format!("kubectl -n {ns} edit {} {owner}", kind.to_lowercase())));
     }
     let patch = quoted(r#"{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}"#);
     Remedy::proved(say!(
         "Give the Deployment {} the strategy Recreate: it then ends the old pod before the new one starts. With RollingUpdate the old one stays until the new one is ready, and each waits for the other. Keep it at one replica",
         owner
     ))
-    .command(format!("kubectl -n {ns} patch deployment {owner} -p {patch}"))
+    .step(Command::disrupts(format!("kubectl -n {ns} patch deployment {owner} -p {patch}")))
 }

@@ -7,7 +7,7 @@ use crate::check::{Evidence, ObjectRef, Remedy, Text};
 use crate::objects::kube::{Claim, CsiDriver, PersistentVolume, Pod, VolumeMount};
 use crate::products::ceph_csi::family;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 use crate::state::State;
 
 /// What is known of the volume of a container that cannot use it.
@@ -109,7 +109,7 @@ impl Use<'_> {
                 ));
                 (
                     say!("its user may not write there: fsGroup {} of the pod is not applied, because {}", group, why),
-                    commands.iter().fold(remedy, |remedy, command| remedy.command(command)),
+                    remedy.steps(commands.iter().cloned()),
                 )
             }
             _ => (
@@ -168,9 +168,9 @@ impl Use<'_> {
         let remedy = match doubled(asked) {
             Some(size) => {
                 let patch = format!(r#"{{"spec":{{"resources":{{"requests":{{"storage":"{size}"}}}}}}}}"#);
-                remedy.command(format!("kubectl -n {ns} patch pvc {name} -p {}", quoted(&patch)))
+                remedy.step(Command::changes(format!("kubectl -n {ns} patch pvc {name} -p {}", quoted(&patch))))
             }
-            None => remedy.command(format!("kubectl -n {ns} edit pvc {name}")),
+            None => remedy.step(Command::changes(format!("kubectl -n {ns} edit pvc {name}"))),
         };
         (if has.is_empty() { why } else { say!("its volume of {} is full", has) }, remedy)
     }
@@ -179,12 +179,13 @@ impl Use<'_> {
     fn edited(&self, summary: Text) -> Remedy {
         let (ns, owner) = (&self.pod.metadata.namespace, self.pod.workload().filter(|(kind, _)| *kind != "Job"));
         let edit = owner.map(|(kind, name)| format!("kubectl -n {ns} edit {} {name}", kind.to_lowercase()));
-        edit.into_iter().fold(Remedy::proved(summary), Remedy::command)
+        Remedy::proved(summary).steps(edit.map(Command::disrupts))
     }
 
     fn remounted(&self, summary: Text) -> Remedy {
         let metadata = &self.pod.metadata;
-        Remedy::proved(summary).command(format!("kubectl -n {} delete pod {}", metadata.namespace, metadata.name))
+        Remedy::proved(summary)
+            .step(Command::disrupts(format!("kubectl -n {} delete pod {}", metadata.namespace, metadata.name)))
     }
 
     fn with_folder(&self, summary: Text) -> Remedy {
@@ -196,7 +197,7 @@ impl Use<'_> {
     /// A change of the pod's template, where its workload has one.
     fn patched(&self, summary: Text, spec: &str) -> Remedy {
         match patch_template(self.pod, spec) {
-            Some(patch) => Remedy::proved(summary).command(patch),
+            Some(patch) => Remedy::proved(summary).step(patch),
             None => self.edited(summary),
         }
     }

@@ -5,7 +5,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severi
 use crate::facts::{Facts, Gap, Select, both};
 use crate::objects::kube::{Claim, Event, Pod};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -64,10 +64,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 /// The command that merges this into the specification of a pod, if its workload has a template that can be changed.
-pub(super) fn patch_template(pod: &Pod, spec: &str) -> Option<String> {
+pub(super) fn patch_template(pod: &Pod, spec: &str) -> Option<Command> {
     let (kind, name) = pod.workload().filter(|(kind, _)| ["Deployment", "StatefulSet", "DaemonSet"].contains(kind))?;
     let patch = quoted(&format!(r#"{{"spec":{{"template":{{"spec":{spec}}}}}}}"#));
-    Some(format!("kubectl -n {} patch {} {name} -p {patch}", pod.metadata.namespace, kind.to_lowercase()))
+    Some(Command::disrupts(format!(
+        "kubectl -n {} patch {} {name} -p {patch}",
+        pod.metadata.namespace,
+        kind.to_lowercase()
+    )))
 }
 
 /// Of the pods of one workload, to whose files the same is done.
@@ -84,7 +88,7 @@ fn finding(pods: &[(&Pod, &Event)]) -> Option<Finding> {
                 "{} waits while the kubelet changes the owner of every file in its volume to the fsGroup of the pod",
                 names
             ),
-            patch_template(pod, ON_ROOT_MISMATCH).into_iter().fold(remedy, Remedy::command),
+            remedy.steps(patch_template(pod, ON_ROOT_MISMATCH)),
         )
     } else {
         const WHEN: &str = "with seLinuxMount in the CSIDriver, the feature gate SELinuxMount, and a level in the pod's seLinuxOptions";
@@ -97,7 +101,7 @@ fn finding(pods: &[(&Pod, &Event)]) -> Option<Finding> {
                 "{} does not start: the container runtime gives every file in its volume an SELinux label, and does not finish in time",
                 names
             ),
-            patch.iter().fold(remedy, |remedy, patch| remedy.later(WHEN, patch)),
+            remedy.steps(patch.map(|patch| patch.when(WHEN))),
         )
     };
     let finding = about(Severity::Warning, &objects, summary, remedy)?

@@ -11,6 +11,7 @@ use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds};
 use crate::lang::listed;
 use crate::objects::kube::{Claim, Event, Node, Pod, VolumeAttachment, condition};
 use crate::say;
+use crate::shell::Command;
 
 /// Pods of a lost node are evicted after five minutes; before that the node may just be restarting.
 const LOST: SignedDuration = SignedDuration::from_mins(5);
@@ -182,9 +183,9 @@ fn of_dark_node(node: &str) -> Remedy {
         "bring {} back; only if it is proven to be powered off, and stays so, taint it out-of-service (the command without --dry-run=server): its pods are then removed and its volumes detached; take the taint away before it boots again",
         node
     ))
-    .command(format!(
+    .step(Command::reads(format!(
         "kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute --dry-run=server"
-    ))
+    )))
 }
 
 /// A node that does not exist cannot be tainted. The controller detaches its volumes after some minutes.
@@ -195,7 +196,7 @@ fn of_gone_node(node: &str, held: &[Held<'_>]) -> Remedy {
     ));
     held.iter().take(4).fold(remedy, |remedy, held| {
         let delete = format!("kubectl delete volumeattachment {}", held.attachment.name);
-        remedy.later("if it stays, and the machine is proven to be powered off", &delete)
+        remedy.step(Command::disrupts(delete).when("if it stays, and the machine is proven to be powered off"))
     })
 }
 
@@ -212,7 +213,7 @@ fn not_let_go(held: &Held<'_>, event: &Event) -> Finding {
         "end what still holds the volume on {}, a mount or a process there: the volume is then detached. Delete no VolumeAttachment while the volume may still be mounted",
         node
     ))
-    .command(format!("grep -l {} /proc/*/mountinfo  # on {node}: the processes that still have it mounted", held.attachment.volume));
+    .step(Command::reads(format!("grep -l {} /proc/*/mountinfo", held.attachment.volume)).on(node).note("the processes that still have it mounted"));
     held.finding(event, summary, remedy)
 }
 

@@ -15,6 +15,7 @@ use crate::objects::ceph::{Address, OsdDump, Status};
 use crate::objects::kube::ConfigMap;
 use crate::products::ceph_csi::family;
 use crate::say;
+use crate::shell::Command;
 
 /// Since this kernel Cilium can show its clients the address that they asked for (getpeername).
 const PEER_NAMES: (u32, u32) = (5, 8);
@@ -63,7 +64,7 @@ pub(super) fn of_mounts(facts: &Facts<'_>, cause: Cause, node: &str, finding: Fi
     let remedy = Remedy::proved(say!(
         "Install kernel 5.8 or later on the nodes. Until then let kube-proxy serve the hosts: switch off Cilium's socket load balancing (Helm: socketLB.enabled=false and kubeProxyReplacement=false) and run kube-proxy"
     ))
-    .later("when kube-proxy runs on all nodes", "helm -n kube-system upgrade cilium cilium/cilium --version <installed> --reuse-values --set socketLB.enabled=false,kubeProxyReplacement=false");
+    .step(Command::disrupts("helm -n kube-system upgrade cilium cilium/cilium --version <installed> --reuse-values --set socketLB.enabled=false,kubeProxyReplacement=false").when("when kube-proxy runs on all nodes"));
     let map = ObjectRef::of::<ConfigMap>(&config.metadata);
     let proofs = [
         Evidence::field(&ObjectRef::node(node), "status.nodeInfo.kernelVersion", kernel),
@@ -107,8 +108,11 @@ pub(super) fn of_claims(
         "Open the ports 6800 to 7568 of the Ceph hosts {} for the nodes of this cluster, in every firewall between them: OSDs, MDS and mgr listen there, monitors on 3300 and 6789. If they are open, look for an MTU that differs on the way. Then restart the pods of the driver's controller",
         listed(&hosts)
     ));
-    let tries = hosts.iter().take(3).map(|host| format!("nc -zv -w 3 {host} 6800  # on a node of this cluster"));
-    let remedy = tries.fold(remedy, Remedy::command);
+    let tries = hosts
+        .iter()
+        .take(3)
+        .map(|host| Command::reads(format!("nc -zv -w 3 {host} 6800")).on("a node of this cluster"));
+    let remedy = remedy.steps(tries);
     let proof =
         Evidence::ceph("osd dump", format!("all {} OSDs are up, on {}", status.osdmap.num_osds, hosts.join(", ")));
     Ok(Finding { summary, remedy, ..finding }.evidence([proof]))
@@ -144,7 +148,7 @@ fn off_host_network(facts: &Facts<'_>, driver: &str, finding: &Finding) -> Resul
         driver,
         SETTING
     ))
-    .command(patch_driver(ns, driver, r#""controllerPlugin":{"hostNetwork":true}"#));
+    .step(patch_driver(ns, driver, r#""controllerPlugin":{"hostNetwork":true}"#));
     let evidence = [
         Evidence::field(&controller.object(), "spec.template.spec.hostNetwork", "false"),
         Evidence::field(&ObjectRef::of::<ConfigMap>(&config.metadata), format!("data.{SETTING}"), "true"),

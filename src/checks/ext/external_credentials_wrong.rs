@@ -11,7 +11,7 @@ use crate::facts::{Facts, Gap, Settled, Unknown, Why, both};
 use crate::objects::kube::{Event, StorageClass};
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -69,11 +69,12 @@ fn renew(remedy: Remedy, ns: &str, secret: &str, field: &str) -> Remedy {
     let (ns, secret) = (quoted(ns), quoted(secret));
     let patch = format!(r#"kubectl -n {ns} patch secret {secret} -p '{{"stringData":{{"{field}":"<key>"}}}}'"#);
     remedy
-        .later(
-            "on the provider, if capabilities are missing, with the flags in ConfigMap external-cluster-user-command",
-            &format!("{EXPORT} --upgrade"),
+        .step(
+            Command::changes(format!("{EXPORT} --upgrade"))
+                .on_external_ceph()
+                .when("if capabilities are missing, with the flags in ConfigMap external-cluster-user-command"),
         )
-        .later("if ceph auth get-key prints another key there", &patch)
+        .step(Command::changes(patch).when("if ceph auth get-key prints another key there"))
 }
 
 fn operator_refused(cluster: &CephCluster, error: &str, refusal: Evidence) -> Finding {

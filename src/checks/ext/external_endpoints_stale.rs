@@ -12,7 +12,7 @@ use crate::objects::kube::ConfigMap;
 use crate::objects::rook::CephCluster;
 use crate::products::rook::MON_ENDPOINTS as ENDPOINTS;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -77,18 +77,21 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let operator_ns = &facts.cluster()?.operator_ns;
     let remedy = if all {
         Remedy::guided(say!("write the provider's present monitors into the ConfigMap, which an import leaves as it is, and restart the operator: it cannot find new monitors when it knows none of them"))
-            .command(format!("kubectl -n {ns} patch configmap {ENDPOINTS} --type merge -p {}", present(&quorum.monmap, data)))
-            .command(restart(operator_ns))
+            .step(Command::changes(format!("kubectl -n {ns} patch configmap {ENDPOINTS} --type merge -p {}", present(&quorum.monmap, data))))
+            .step(restart(operator_ns))
     } else if unwatched {
         Remedy::guided(say!(
             "enable the health check of the monitors in the CephCluster, so that the operator follows the monitors"
         ))
-        .command(patch_cluster(facts.cluster()?, r#""healthCheck":{"daemonHealth":{"mon":{"disabled":false}}}"#))
+        .step(Command::changes(patch_cluster(
+            facts.cluster()?,
+            r#""healthCheck":{"daemonHealth":{"mon":{"disabled":false}}}"#,
+        )))
     } else {
         Remedy::guided(say!(
             "restart the operator if it does not drop the monitors that left the quorum within minutes"
         ))
-        .command(restart(operator_ns))
+        .step(restart(operator_ns))
     };
     let known: Vec<&str> = monmap.into_iter().collect();
     let health = "spec.healthCheck.daemonHealth.mon.disabled";

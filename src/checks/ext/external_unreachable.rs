@@ -6,6 +6,7 @@ use crate::facts::{Facts, Gap, Settled, Unknown, Why};
 use crate::objects::kube::ConfigMap;
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -52,8 +53,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let remedy = Remedy::guided(say!(
         "check the provider first (`ceph -s` on a monitor's host); if it is healthy, allow traffic from operator and CSI pods to the monitors (3300, 6789) and OSDs (6800-7568)"
     ))
-    .later("if firewalld closes them", "firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload  # on each host of the provider")
-    .later("with the firewall of Proxmox VE", "pvesh create /cluster/firewall/rules --type in --action ACCEPT --macro Ceph --source <network of the nodes> --enable 1");
+    .step(Command::changes("firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload").on("each host of the provider").when("if firewalld closes them"))
+    .step(Command::changes("pvesh create /cluster/firewall/rules --type in --action ACCEPT --macro Ceph --source <network of the nodes> --enable 1").on_external_ceph().when("with the firewall of Proxmox VE"));
     let finding = Finding::critical(object.clone(), summary, remedy)
         .evidence([Evidence::unknown(&unknown)])
         .evidence(error.map(|error| Evidence::field(&object, "status.ceph.details.error", &error.message)));

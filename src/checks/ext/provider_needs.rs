@@ -7,6 +7,7 @@ use crate::checks::mon::{list, majority};
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::ceph::{Addresses, Health, HealthCheck, Osd, OsdDump, QuorumStatus, TimeSync};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -83,9 +84,9 @@ fn needs(cluster: &Cluster, health: &Health, quorum: &QuorumStatus, sync: &TimeS
         count(THERE)
     );
     let remedy = Remedy::advice(say!("run these on a host of the provider if it is Proxmox VE; a removed node must never boot again as it was, and a node that is only cut off keeps its keys and its way to the storage"))
-        .command("pvecm status")
-        .command("corosync-cfgtool -s")
-        .command("chronyc tracking");
+        .step(Command::reads("pvecm status").on_external_ceph())
+        .step(Command::reads("corosync-cfgtool -s").on_external_ceph())
+        .step(Command::reads("chronyc tracking").on_external_ceph());
     let evidence = all.into_iter().map(|(what, (known, text))| Evidence {
         from: format!("need of the provider: {what}"),
         field: known.to_owned(),
@@ -175,8 +176,16 @@ fn out_of_quorum(cluster: &Cluster, quorum: &QuorumStatus, down: &HealthCheck) -
     ));
     let remedy = outside.iter().map(|id| crate::shell::quoted(id)).fold(remedy, |remedy, id| {
         remedy
-            .later("on its host, if that runs (Proxmox VE, packages)", &format!("systemctl restart ceph-mon@{id}"))
-            .later("if its host is gone for good", &format!("ceph mon remove {id}"))
+            .step(
+                Command::disrupts(format!("systemctl restart ceph-mon@{id}"))
+                    .on(format!("the host of mon.{id}"))
+                    .when("if its host runs (Proxmox VE, packages)"),
+            )
+            .step(
+                Command::disrupts(format!("ceph mon remove {id}"))
+                    .on_external_ceph()
+                    .when("if its host is gone for good"),
+            )
     });
     Finding::new(toned(down, Severity::Warning), ObjectRef::cluster(cluster), summary, remedy)
         .detail("quorum")
@@ -194,8 +203,8 @@ fn too_few(cluster: &Cluster, quorum: &QuorumStatus, hosts: usize) -> Option<Fin
     let summary =
         say!("the provider has {} monitor(s) for {} hosts with OSDs: the loss of one stops the storage", mons, hosts);
     let remedy = Remedy::advice(say!("let the provider run three monitors, on three hosts"))
-        .later("with Proxmox VE, on a host without a monitor", "pveceph mon create")
-        .later("with cephadm", "ceph orch apply mon 3");
+        .step(Command::changes("pveceph mon create").on("a host without a monitor").when("with Proxmox VE"))
+        .step(Command::changes("ceph orch apply mon 3").on_external_ceph().when("with cephadm"));
     let names = quorum.monmap.mons.iter().map(|mon| mon.name.as_str()).collect::<Vec<_>>().join(", ");
     let finding = Finding::warning(ObjectRef::cluster(cluster), summary, remedy).detail("monitors");
     Some(finding.evidence([Evidence::ceph("quorum_status", format!("monmap: {names}"))]))

@@ -68,7 +68,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let remedy = Remedy::guided(say!(
         "remove what keeps these daemons back (a do-not-reconcile label, an image edited by hand, OSDs that are not ok to stop), one at a time with clean placement groups between them"
     ))
-    .later("when nothing keeps them back", &restart(&cluster.operator_ns));
+    .step(restart(&cluster.operator_ns).when("when nothing keeps them back"));
     let places = behind.iter().map(|other| Place::daemon(other.kind, other.id));
     let finding = Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
         .also(behind.iter().map(deployment))

@@ -7,6 +7,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Select, both};
 use crate::objects::kube::Event;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -71,7 +72,9 @@ fn finding(event: &Event) -> Finding {
         stable: None,
     };
     let summary = say!("the chart of the HelmRelease {} is not applied: none of its new values has an effect", name);
-    let remedy = Remedy::guided(say!("repair what the message names, in the values of the HelmRelease {}", name))
-        .later("then, if Flux has given up", &format!("flux -n {ns} reconcile helmrelease {name} --reset"));
+    let remedy = Remedy::guided(say!("repair what the message names, in the values of the HelmRelease {}", name)).step(
+        Command::disrupts(format!("flux -n {ns} reconcile helmrelease {name} --reset"))
+            .when("then, if Flux has given up"),
+    );
     Finding::warning(object, summary, remedy).since(event.first_seen()).evidence([Evidence::event(event)])
 }

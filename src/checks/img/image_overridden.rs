@@ -9,6 +9,7 @@ use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::{Deployment, ManagedFields};
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -87,7 +88,10 @@ fn finding(cluster: &CephCluster, other: &Other<'_>, by: &ManagedFields) -> Find
         "ask what it was for and whether {} has that; then remove the label: the operator restores the cluster's image",
         wanted
     ))
-    .command(format!("kubectl -n {ns} label deployment {} ceph.rook.io/do-not-reconcile-", other.deployment));
+    .step(Command::changes(format!(
+        "kubectl -n {ns} label deployment {} ceph.rook.io/do-not-reconcile-",
+        other.deployment
+    )));
     let excerpt = format!("{} by {} ({})", other.image, by.manager, by.operation);
     let has = Evidence::field(&object, format!("image of {}", other.kind), excerpt).at(by.time);
     let seen = [has, image_of(cluster)];

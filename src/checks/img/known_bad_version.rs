@@ -12,7 +12,7 @@ use crate::objects::kube::{ConfigMap, StorageClass};
 use crate::objects::rook::{BlockPool, CephCluster};
 use crate::products::ceph::breaks_module_rook;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -144,7 +144,7 @@ struct Affinity {
 fn lost_writes(of: &Cluster, cluster: &CephCluster, evidence: Evidence) -> Finding {
     let summary = say!("Ceph 20.2.0 with read affinity loses data that CephFS clients write (rook issue 16839)");
     let remedy = Remedy::advice(say!("switch read affinity off now, then upgrade Ceph to 20.2.2 or later and restart the pods that mount CephFS; read affinity may come back after that"))
-        .command(patch_cluster(of, r#""csi":{"readAffinity":{"enabled":false}}"#));
+        .step(Command::disrupts(patch_cluster(of, r#""csi":{"readAffinity":{"enabled":false}}"#)));
     finding(cluster, Severity::Critical, (summary, remedy), "read-affinity").evidence([evidence])
 }
 
@@ -155,8 +155,8 @@ fn module_rook(of: &Cluster, cluster: &CephCluster, release: Release) -> Finding
         _ => say!("the module rook crashes the mgr of Ceph {}", version),
     };
     let remedy = Remedy::guided(say!("switch the module rook off, in the CephCluster (spec.mgr.modules, enabled: false) and in Ceph; Rook 1.19.10, 1.20.6 and later do so by themselves; nothing but the orchestrator commands of Ceph needs it"))
-        .command(format!("kubectl -n {} edit cephcluster {}", cluster.metadata.namespace, cluster.metadata.name))
-        .command(ceph_command(of, "mgr module disable rook"));
+        .step(Command::changes(format!("kubectl -n {} edit cephcluster {}", cluster.metadata.namespace, cluster.metadata.name)))
+        .step(Command::changes(ceph_command(of, "mgr module disable rook")));
     let modules = Evidence::ceph("status", "mgrmap.modules: rook");
     finding(cluster, Severity::Warning, (summary, remedy), "module-rook").evidence([modules])
 }
@@ -167,9 +167,9 @@ fn crashing(of: &Cluster, cluster: &CephCluster, pools: &[&Pool]) -> Finding {
     let remedy = Remedy::advice(say!(
         "upgrade Ceph to 20.2.2 or later before more is written to these pools; the flag cannot be taken back"
     ))
-    .later(
-        "while Ceph is healthy, with this release or a later one",
-        &patch_cluster(of, r#""cephVersion":{"image":"quay.io/ceph/ceph:v20.2.2"}"#),
+    .step(
+        Command::disrupts(patch_cluster(of, r#""cephVersion":{"image":"quay.io/ceph/ceph:v20.2.2"}"#))
+            .when("while Ceph is healthy, with this release or a later one"),
     );
     finding(cluster, Severity::Warning, (summary, remedy), "ec-optimizations").evidence(flags(pools))
 }
@@ -181,7 +181,7 @@ fn shared_blobs(of: &Cluster, cluster: &CephCluster, release: Release, pools: &[
         names(pools)
     );
     let remedy = Remedy::advice(say!("upgrade Ceph to 19.2.4 or later. Until then switch elastic shared blobs off before you create an OSD. After the upgrade recreate the OSDs made under 19.2.0 to 19.2.3, one failure domain at a time"))
-        .command(ceph_command(of, "config set osd bluestore_elastic_shared_blobs false"));
+        .step(Command::changes(ceph_command(of, "config set osd bluestore_elastic_shared_blobs false")));
     finding(cluster, Severity::Warning, (summary, remedy), "elastic-shared-blobs").evidence(flags(pools))
 }
 

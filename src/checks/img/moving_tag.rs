@@ -9,6 +9,7 @@ use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Pod;
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -117,7 +118,7 @@ fn finding(cluster: &CephCluster, severity: Severity, builds: &BTreeMap<&str, Ve
         ),
         None => say!("set a full release in spec.cephVersion.image; the operator then brings every daemon to it"),
     })
-    .command(format!("kubectl -n {ns} edit cephcluster {name}"));
+    .step(Command::changes(format!("kubectl -n {ns} edit cephcluster {name}")));
     let pods = builds.iter().map(|(digest, pods)| {
         let on: BTreeSet<&str> = pods.iter().map(|pod| pod.spec.node_name.as_str()).collect();
         let on = list(on.into_iter().take(6));

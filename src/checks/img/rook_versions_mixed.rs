@@ -113,7 +113,7 @@ fn finding(cluster: &Cluster, expected: &str, behind: &[&DeploymentRow], since: 
     let remedy = Remedy::guided(say!(
         "find what blocks their update: a reconcile that fails, HEALTH_ERR, or the label do-not-reconcile; the operator then updates them"
     ))
-    .later("if none of these blocks it, for a new reconcile of all", &restart(&cluster.operator_ns));
+    .step(restart(&cluster.operator_ns).when("if none of these blocks it, for a new reconcile of all"));
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).also(objects)
 }
 

@@ -6,7 +6,7 @@ use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -94,8 +94,11 @@ fn finding(cluster: &CephCluster, toolbox: &Deployment, used: &str, is_old: bool
         remedy
     } else {
         remedy
-            .command(format!("kubectl -n {ns} set image deployment/{name} {TOOLBOX}={}", quoted(wanted)))
-            .command(format!("kubectl -n {ns} rollout status deployment/{name} --timeout=5m"))
+            .step(Command::disrupts(format!(
+                "kubectl -n {ns} set image deployment/{name} {TOOLBOX}={}",
+                quoted(wanted)
+            )))
+            .step(Command::reads(format!("kubectl -n {ns} rollout status deployment/{name} --timeout=5m")))
             .auto()
     };
     let cr = ObjectRef::of::<CephCluster>(&cluster.metadata);

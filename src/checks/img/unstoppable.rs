@@ -6,7 +6,7 @@ use crate::facts::{Facts, Gap, Settled};
 use crate::lang::listed;
 use crate::objects::ceph::{Pool, Status};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// Quotes the pools that have no copy to spare, and explains by them OSDs that may not be stopped although all data is
 /// well.
@@ -29,6 +29,7 @@ pub(super) fn explain(facts: &Facts<'_>, status: &Status, finding: Finding) -> R
     ));
     let commands = single.iter().map(|pool| format!("osd pool set {} size 3", quoted(&pool.pool_name)));
     let cluster = facts.cluster()?;
-    let remedy = commands.fold(remedy, |remedy, command| remedy.command(ceph_command(cluster, &command)));
+    let remedy =
+        commands.fold(remedy, |remedy, command| remedy.step(Command::disrupts(ceph_command(cluster, &command))));
     Ok(Finding { summary, remedy, ..finding })
 }

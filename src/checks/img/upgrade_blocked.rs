@@ -16,6 +16,7 @@ use crate::objects::kube::{Condition, Event, condition};
 use crate::objects::rook::CephCluster;
 use crate::products::ceph::{ENDED_BY_UPGRADE, mute_for_upgrade};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -141,7 +142,7 @@ fn refused<'s>(facts: &Facts<'s>, cluster: &'s CephCluster, events: &'s [Event])
             image
         ));
         let of = facts.cluster()?;
-        held_by.iter().map(|code| ceph_command(of, &mute_for_upgrade(code))).fold(remedy, Remedy::command)
+        remedy.steps(held_by.iter().map(|code| Command::changes(ceph_command(of, &mute_for_upgrade(code)))))
     };
     let detected = Evidence::field(&object, "status.version.image", &cluster.status.version.image);
     let details = cluster.status.ceph.details.iter().filter(|_| gate.name == "health");
@@ -234,7 +235,7 @@ fn waiting(cluster: &Cluster, severity: Severity, osds: &BTreeSet<u32>, old: usi
         "see which placement groups would become inactive, and repair their OSDs; a pool whose size is its min_size never lets one stop, and needs another copy first"
     ));
     let remedy = match osds.first() {
-        Some(id) => remedy.command(ceph_command(cluster, &format!("osd ok-to-stop {id}"))),
+        Some(id) => remedy.step(Command::reads(ceph_command(cluster, &format!("osd ok-to-stop {id}")))),
         None => remedy,
     };
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).detail("ok-to-stop")

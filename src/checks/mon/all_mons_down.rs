@@ -5,6 +5,7 @@ use crate::checks::csi::is_lost;
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -62,7 +63,11 @@ fn finding(facts: &Facts<'_>, cluster: &CephCluster, mons: &[Mon<'_>]) -> Result
         "recover in this order: nodes and clocks, pod network, monitor pods (if scaled to 0 by hand, scale them to 1, the operator last). Then wait for the quorum; mgr, OSDs, PGs, MDS and consumers follow by themselves. Nothing is lost yet: do not restore the quorum by hand and delete no monitor, Deployment or data"
     ));
     let start = format!("kubectl -n {ns} scale deployment -l app=rook-ceph-mon --replicas=1");
-    let remedy = if mons.is_empty() { remedy.later("if they were scaled to 0 by hand", &start) } else { remedy };
+    let remedy = if mons.is_empty() {
+        remedy.step(Command::changes(start).when("if they were scaled to 0 by hand"))
+    } else {
+        remedy
+    };
     let ceph = &cluster.status.ceph;
     let looked = Evidence::field(&object, "status.ceph", format!("{} as of {}", ceph.health, ceph.last_checked));
     Ok(Finding::critical(object, summary, remedy)

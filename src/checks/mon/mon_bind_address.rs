@@ -12,6 +12,7 @@ use crate::objects::address::is_masked;
 use crate::objects::kube::Pod;
 use crate::objects::rook::{CephCluster, Network};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -129,7 +130,7 @@ fn update(cluster: &Cluster) -> Remedy {
     Remedy::proved(say!(
         "update the operator to 1.0.1 or later, or go back to 0.9.3: after an upgrade from 0.9, Rook 1.0.0 forgets on the host network to let the monitors listen at the port that the others know (--public-bind-addr). Delete no monitor"
     ))
-    .later("unless Helm or a mirror gives the image", &upgrade(&cluster.operator_ns, "v1.0.6"))
+    .step(upgrade(&cluster.operator_ns, "v1.0.6").when("unless Helm or a mirror gives the image"))
 }
 
 /// What makes the family of a monitor's address fit.
@@ -144,7 +145,7 @@ fn way_out(cluster: &Cluster, network: &Network, pod: &Pod) -> Remedy {
     if fits {
         remedy
     } else {
-        remedy.command(patch_cluster(cluster, &format!(r#""network":{{"ipFamily":"{family}"}}"#)))
+        remedy.step(Command::disrupts(patch_cluster(cluster, &format!(r#""network":{{"ipFamily":"{family}"}}"#))))
     }
 }
 

@@ -7,6 +7,7 @@ use crate::checks::opr;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -76,7 +77,7 @@ fn number(cluster: &Cluster, wanted: usize, severity: Severity) -> Option<Findin
     };
     let summary = say!("the CephCluster wants {} monitor(s): {}", wanted, risk);
     let count = if wanted < 3 { 3 } else { wanted - 1 };
-    let remedy = spread(severity, [patch_cluster(cluster, &format!(r#""mon":{{"count":{count}}}"#))]);
+    let remedy = spread(severity, [Command::changes(patch_cluster(cluster, &format!(r#""mon":{{"count":{count}}}"#)))]);
     Some(finding(cluster, "count", summary, severity, remedy, ("spec.mon.count", wanted)))
 }
 
@@ -87,7 +88,9 @@ fn missing(cluster: &Cluster, nodes: &[NodeRow], has: usize, wanted: usize, seve
     ));
     let cordoned = nodes.iter().filter(|node| node.is_cordoned()).take(3);
     let remedy = cordoned.fold(remedy, |remedy, node| {
-        remedy.later("when the work on this node is over", &format!("kubectl uncordon {}", node.name))
+        remedy.step(
+            Command::changes(format!("kubectl uncordon {}", node.name)).when("when the work on this node is over"),
+        )
     });
 
     finding(cluster, "missing", summary, severity, remedy, ("spec.mon.count", wanted))
@@ -98,20 +101,20 @@ fn together(cluster: &Cluster, allow: bool, node: &str, ids: &[&str], total: usi
     let summary =
         say!("{} of {} monitors ({}) are on node {}: its loss costs the quorum", ids.len(), total, names, node);
     let forbid = allow.then(|| patch_cluster(cluster, r#""mon":{"allowMultiplePerNode":false}"#));
-    let remedy = spread(severity, forbid.into_iter().chain([opr::restart(&cluster.operator_ns)]));
+    let remedy = spread(severity, forbid.map(Command::changes).into_iter().chain([opr::restart(&cluster.operator_ns)]));
     finding(cluster, node, summary, severity, remedy, ("spec.mon.allowMultiplePerNode", allow))
         .at(ids.iter().flat_map(|id| places(id, Some(node))))
 }
 
 /// What is only mentioned may lack the nodes for its cure.
-fn spread(severity: Severity, commands: impl IntoIterator<Item = String>) -> Remedy {
+fn spread(severity: Severity, commands: impl IntoIterator<Item = Command>) -> Remedy {
     let remedy = Remedy::guided(say!(
         "run three monitors (five on many nodes) on as many nodes, with allowMultiplePerNode false; Rook adds and moves them one at a time while the quorum holds"
     ));
-    commands.into_iter().fold(remedy, |remedy, command| match severity {
-        Severity::Info => remedy.later("if there is a node for each monitor", &command),
-        _ => remedy.command(command),
-    })
+    remedy.steps(commands.into_iter().map(|command| match severity {
+        Severity::Info => command.when("if there is a node for each monitor"),
+        _ => command,
+    }))
 }
 
 fn finding(

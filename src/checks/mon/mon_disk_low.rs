@@ -6,6 +6,7 @@ use crate::checks::ceph::{ceph_command, toned, tuned};
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::objects::ceph::HealthCheck;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -76,7 +77,7 @@ fn reported(cluster: &Cluster, mons: &[Mon<'_>], code: &str, severity: Severity,
         if code == BIG {
             let summary = say!("the store of a monitor is large: {}", detail);
             let remedy = Remedy::proved(say!("get the placement groups clean (until then every map is kept), then compact the stores one after the other"))
-                .later("when all placement groups are clean", &ceph_command(cluster, &format!("tell mon.{id} compact")));
+                .step(Command::changes(ceph_command(cluster, &format!("tell mon.{id} compact"))).when("when all placement groups are clean"));
             let finding = Finding::new(severity, deployment(&cluster.ns, id), summary, remedy);
             return finding.detail(code).at(places(id, mon.and_then(|mon| mon.node))).evidence([quoted]);
         }
@@ -118,16 +119,23 @@ fn runs_full(cluster: &Cluster, id: &str, mon: Option<&Mon<'_>>, severity: Sever
     let node = mon.and_then(|mon| mon.node).unwrap_or("its node");
     let grow = r#"'{"spec":{"resources":{"requests":{"storage":"<size>"}}}}'"#;
     let mut remedy = remedy
-        .later("if the node can pull its images again", &format!("crictl rmi --prune  # on {node}"))
-        .later("if the monitor has a PVC", &format!("kubectl -n {ns} patch pvc rook-ceph-mon-{id} -p {grow}"));
+        .step(Command::changes("crictl rmi --prune").on(node).when("if the node can pull its images again"))
+        .step(
+            Command::changes(format!("kubectl -n {ns} patch pvc rook-ceph-mon-{id} -p {grow}"))
+                .when("if the monitor has a PVC"),
+        );
     if severity < Severity::Critical {
-        remedy =
-            remedy.later("if there is room enough", &ceph_command(cluster, "config set mon mon_data_avail_warn 15"));
+        remedy = remedy.step(
+            Command::changes(ceph_command(cluster, "config set mon mon_data_avail_warn 15"))
+                .when("if there is room enough"),
+        );
     }
-    let remedy = remedy.command(if mon.is_some_and(Mon::runs) {
-        format!("kubectl -n {ns} exec deploy/rook-ceph-mon-{id} -c mon -- df -h /var/lib/ceph/mon/ceph-{id}")
+    let remedy = remedy.step(if mon.is_some_and(Mon::runs) {
+        Command::reads(format!(
+            "kubectl -n {ns} exec deploy/rook-ceph-mon-{id} -c mon -- df -h /var/lib/ceph/mon/ceph-{id}"
+        ))
     } else {
-        format!("df -h  # on {node}")
+        Command::reads("df -h").on(node)
     });
     Finding::new(severity, deployment(ns, id), summary, remedy).at(places(id, mon.and_then(|mon| mon.node)))
 }

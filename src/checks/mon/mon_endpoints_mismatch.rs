@@ -14,7 +14,7 @@ use crate::objects::ceph::{Mon as MapMon, host};
 use crate::objects::kube::{ConfigMap, Service};
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -122,7 +122,7 @@ fn gone<'i>(ns: &str, ids: impl Iterator<Item = &'i str> + Clone) -> Finding {
     let object = ObjectRef::new(kinds::CONFIG_MAP, ns, ENDPOINTS);
     let summary = say!("the ConfigMap {} does not exist, though monitors do ({})", ENDPOINTS, list(ids.clone()));
     let remedy = Remedy::proved(say!("restore the ConfigMap from a backup, or write data, mapping and maxMonId by the monmap; do not restart the operator before that"))
-        .later("if a backup lists these monitors", &format!("kubectl -n {ns} create -f <backup of the ConfigMap>"));
+        .step(Command::changes(format!("kubectl -n {ns} create -f <backup of the ConfigMap>")).when("if a backup lists these monitors"));
     let evidence = Evidence::field(&object, "metadata", "not found");
     Finding::warning(object, summary, remedy).at(ids.map(daemon)).evidence([evidence])
 }
@@ -156,7 +156,7 @@ fn without(cluster: &Cluster, surplus: &str, text: &str) -> Remedy {
         surplus,
         ENDPOINTS
     ));
-    rewrite(cluster, "data", &left.collect::<Vec<_>>().join(",")).into_iter().fold(remedy, Remedy::command)
+    remedy.steps(rewrite(cluster, "data", &left.collect::<Vec<_>>().join(",")))
 }
 
 /// The list as the monmap has it, with the monitors that others run. Rook lists the old port where a monitor has both.
@@ -200,10 +200,7 @@ fn differing(
     let summary = say!("the ConfigMap {} and the monmap disagree: {}", ENDPOINTS, crate::lang::listed(what));
     let remedy = by_monmap(text, listed, monmap).into_iter().fold(remedy(), |remedy, list| {
         let whens = ["with a quorum", "then", "then, with mapping and maxMonId covering these monitors", "then"];
-        whens
-            .into_iter()
-            .zip(rewrite(cluster, "data", &list))
-            .fold(remedy, |remedy, (when, run)| remedy.later(when, &run))
+        remedy.steps(rewrite(cluster, "data", &list).into_iter().zip(whens).map(|(step, when)| step.when(when)))
     });
     let finding = Finding::warning(object.clone(), summary, remedy).detail("monmap").at(ids.into_iter().map(daemon));
     Some(finding.evidence([Evidence::field(object, "data.data", text), Evidence::ceph("quorum_status", map.join(" "))]))
@@ -260,8 +257,10 @@ fn without_service(ns: &str, id: &str, address: &str, services: &[Service]) -> O
     ));
     let made = format!("echo {} | kubectl -n {ns}", quoted(&service_of(ns, id, host(address)).to_string()));
     let remedy = match service {
-        None => remedy.command(format!("{made} create -f -")),
-        Some(_) => remedy.later("if the monmap has this address", &format!("{made} replace --force -f -")),
+        None => remedy.step(Command::changes(format!("{made} create -f -"))),
+        Some(_) => {
+            remedy.step(Command::changes(format!("{made} replace --force -f -")).when("if the monmap has this address"))
+        }
     };
     let listed = ObjectRef::new(kinds::CONFIG_MAP, ns, ENDPOINTS);
     let finding = Finding::warning(object, summary, remedy).also([deployment(ns, id)]).at([daemon(id)]);

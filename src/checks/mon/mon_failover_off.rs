@@ -9,6 +9,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both};
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -129,7 +130,7 @@ fn switched_off(cluster: &Cluster, what: &Text, said: Evidence, out: &[&str]) ->
         patch_cluster(cluster, r#""healthCheck":{"daemonHealth":{"mon":{"disabled":false,"timeout":"10m"}}}"#)
     };
     let remedy = Remedy::advice(say!("bring the monitor back, or let Rook replace lost monitors again (after ten minutes by default; the operator's variable overrides the CephCluster)"))
-        .command(switch_on);
+        .step(Command::disrupts(switch_on));
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
         .at(out.iter().map(|id| daemon(id)))
         .evidence([said])
@@ -143,7 +144,10 @@ fn blocked(cluster: &Cluster, pod: &PodRow, line: &LogLine, out: &[&str]) -> Fin
         let remedy = Remedy::advice(say!(
             "ask for three monitors (or two again): with two the loss of either stops the cluster"
         ))
-        .later("if there is a node for each monitor", &patch_cluster(cluster, r#""mon":{"count":3}"#));
+        .step(
+            Command::changes(patch_cluster(cluster, r#""mon":{"count":3}"#))
+                .when("if there is a node for each monitor"),
+        );
         return Finding::info(object, summary, remedy).detail("two").evidence([quoted]);
     }
     let names = list(out.iter().copied());

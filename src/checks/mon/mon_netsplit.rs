@@ -7,6 +7,7 @@ use crate::facts::{Cluster, Facts, Gap, MonPod, Settled, Unknown, both};
 use crate::lang::clauses;
 use crate::objects::ceph::{HealthCheck, MonStatus};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -75,9 +76,9 @@ fn open_the_way(finding: &mut Finding, is_on_host: bool) {
     finding.remedy = finding.at.iter().filter_map(Place::as_node).fold(finding.remedy.clone(), |remedy, node| {
         let remedy = Remedy { fix: FixKind::Guided, ..remedy };
         if is_on_host {
-            remedy.later("if firewalld closes 3300 and 6789", &format!("{OPEN}  # on {node}"))
+            remedy.step(Command::changes(format!("{OPEN}")).on(node).when("if firewalld closes 3300 and 6789"))
         } else {
-            remedy.later("if only the Service address does not answer from there", &restart_proxy(node))
+            remedy.step(restart_proxy(node).when("if only the Service address does not answer from there"))
         }
     });
 }

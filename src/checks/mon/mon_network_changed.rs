@@ -10,7 +10,7 @@ use crate::objects::address::is_masked;
 use crate::objects::kube::ConfigMap;
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -73,7 +73,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let told = format!("--public-addr={}, hostNetwork false", node.address);
         let told = Evidence::field(&deployment(&cluster.metadata.namespace, id), "spec.template arguments", told);
         let back = patch_cluster(facts.cluster()?, r#""network":{"provider":"host"}"#);
-        let back = ("if the cluster was on the host network before", back.as_str());
+        let back = Command::disrupts(back).when("if the cluster was on the host network before");
         findings.push(cut_off(cluster, id, &node.address, &what, back).evidence([told]));
     }
     let ended = failed_with(facts, ABSENT)?;
@@ -85,8 +85,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             continue;
         }
         let what = say!("no address of node {} any more", failed.mon.pod.node);
-        let back = format!("ip address add {}/<prefix> dev <interface>  # on {}", quoted(public), failed.mon.pod.node);
-        let back = ("if the address is free and the others can still reach it", back.as_str());
+        let back = Command::changes(format!("ip address add {}/<prefix> dev <interface>", quoted(public)))
+            .on(&failed.mon.pod.node)
+            .when("if the address is free and the others can still reach it");
         let finding = cut_off(cluster, failed.mon.id, public, &what, back).at([Place::node(&failed.mon.pod.node)]);
         findings.push(finding.evidence([words]));
     }
@@ -121,7 +122,10 @@ fn left_behind(cluster: &CephCluster, host: bool, ids: &[&str], under_way: bool)
     ));
     let remedy = ids.iter().fold(remedy, |remedy, id| {
         let stop = format!("kubectl -n {ns} scale deployment rook-ceph-mon-{id} --replicas=0");
-        remedy.later("if Rook does not replace it by itself, and only while all monitors are in quorum", &stop)
+        remedy.step(
+            Command::disrupts(stop)
+                .when("if Rook does not replace it by itself, and only while all monitors are in quorum"),
+        )
     });
     let spec = &cluster.spec.network;
     let asked = format!("provider {:?}, hostNetwork {}", spec.provider, spec.host_network);
@@ -134,10 +138,10 @@ fn left_behind(cluster: &CephCluster, host: bool, ids: &[&str], under_way: bool)
 }
 
 /// A monitor whose address leads nowhere.
-fn cut_off(cluster: &CephCluster, id: &str, address: &str, what: &Text, (when, back): (&str, &str)) -> Finding {
+fn cut_off(cluster: &CephCluster, id: &str, address: &str, what: &Text, back: Command) -> Finding {
     let ns = &cluster.metadata.namespace;
     let summary = say!("the address of mon.{} ({}) is {}", id, address, what);
     let remedy = Remedy::proved(say!("restore the earlier network setting or the node's earlier address, so that mon.{} serves again. Then change the network by failing the monitors over one at a time, while the others hold the quorum. Without a quorum, try the old address before you touch the monmap", id))
-        .later(when, back);
+        .step(back);
     Finding::warning(deployment(ns, id), summary, remedy).at([daemon(id)])
 }

@@ -7,6 +7,7 @@ use crate::facts::{Each, Facts, Gap, Settled};
 use crate::knowledge::Failure;
 use crate::objects::kube::{Deployment, Event};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -67,9 +68,9 @@ fn finding(facts: &Facts<'_>, ns: &str, failed: &Failed<'_>) -> Result<Finding, 
             "repair what keeps its pod from running; leave its data alone. If its store is damaged and the others hold the quorum, leave that to Rook's failover"
         )
     };
-    let remedy = Remedy::open(meaning.map_or_else(unknown, Failure::cure)).later(
-        "if it cannot be repaired and the others hold the quorum, so that Rook replaces it in ten minutes",
-        &format!("kubectl -n {ns} scale deployment rook-ceph-mon-{} --replicas=0", mon.id),
+    let remedy = Remedy::open(meaning.map_or_else(unknown, Failure::cure)).step(
+        Command::disrupts(format!("kubectl -n {ns} scale deployment rook-ceph-mon-{} --replicas=0", mon.id))
+            .when("if it cannot be repaired and the others hold the quorum, so that Rook replaces it in ten minutes"),
     );
     Ok(Finding::warning(deployment(ns, mon.id), summary, remedy)
         .at([daemon(mon.id), Place::node(&mon.pod.node)])
@@ -102,7 +103,7 @@ fn scaled_down(facts: &Facts<'_>, it: &Deployment, all: &[Deployment]) -> Option
     };
     let summary = say!("mon.{} is scaled to 0 (by {})", id, by);
     let remedy = Remedy::guided(say!("if no maintenance or restore of quorum is going on, scale it up"))
-        .command(format!("kubectl -n {} scale deploy {} --replicas=1", meta.namespace, meta.name));
+        .step(Command::changes(format!("kubectl -n {} scale deploy {} --replicas=1", meta.namespace, meta.name)));
     let object = deployment(&meta.namespace, id);
     let evidence = Evidence::field(&object, "spec.replicas", format!("0, written by {}", by.english())).at(when);
     Some(Finding::warning(object, summary, remedy).since(when).at([daemon(id)]).lacks(Some(&[])).evidence([evidence]))

@@ -8,6 +8,7 @@ use crate::checks::node::probes;
 use crate::checks::opr::{OPERATOR, operator_log};
 use crate::facts::{Facts, Gap, Settled};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -90,7 +91,7 @@ fn finding(facts: &Facts<'_>, id: &str, inside: &[&str], total: usize, mons: &[M
             Remedy::proved(say!(
                 "it rejoins by itself when it has started. See why it did not answer in time: mostly the disk below its data or the CPU of its node is too slow for a moment. If that happens again and again, let the probe wait longer: timeoutSeconds 10 and failureThreshold 6 in spec.healthCheck.livenessProbe.mon.probe of the CephCluster"
             ))
-            .later("if it happens again and again, once all are in quorum", &patch_cluster(facts.cluster()?, PATIENT)),
+            .step(Command::changes(patch_cluster(facts.cluster()?, PATIENT)).when("if it happens again and again, once all are in quorum")),
         ),
         None => (summary, remedy),
     };

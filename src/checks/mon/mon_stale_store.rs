@@ -11,7 +11,7 @@ use crate::facts::{Facts, Gap, LogLine, MonPod, Settled, both};
 use crate::objects::kube::Pod;
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -109,10 +109,11 @@ fn finding(cluster: &CephCluster, mon: &Mon<'_>, pod: &Pod, evidence: Evidence) 
         place
     ));
     let remedy = path.into_iter().fold(remedy, |remedy, path| {
-        let aside = format!("mv -T {} {}  # on {}", quoted(path), quoted(&format!("{path}.old")), mon.pod.node);
+        let aside =
+            Command::destroys(format!("mv -T {} {}", quoted(path), quoted(&format!("{path}.old")))).on(&mon.pod.node);
         remedy
-            .later("only if nobody needs the earlier cluster", &aside)
-            .later("when it is moved", &format!("kubectl -n {ns} delete pod {}", mon.pod.name))
+            .step(aside.when("only if nobody needs the earlier cluster"))
+            .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", mon.pod.name)).when("when it is moved"))
     });
 
     Finding::new(severity_of_one(cluster), deployment(ns, mon.id), summary, remedy)

@@ -14,6 +14,7 @@ use crate::knowledge::{Failure, Step};
 use crate::lang::listed;
 use crate::objects::kube::Pod;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -129,7 +130,7 @@ fn without_node(ns: &str, mon: &str, node: &str) -> Remedy {
         node,
         mon
     ))
-    .command(format!("# if another node has the data: kubectl -n {ns} patch deploy {PREFIX}{mon} -p '{selector}'"))
+    .step(Command::disrupts(format!(" kubectl -n {ns} patch deploy {PREFIX}{mon} -p '{selector}'")).when("if another node has the data"))
 }
 
 fn remedy(words: &str, blocked: &[&NodeRow]) -> Remedy {
@@ -138,7 +139,7 @@ fn remedy(words: &str, blocked: &[&NodeRow]) -> Remedy {
     if !cordoned.is_empty() {
         let names = cordoned.join(" ");
         return Remedy::proved(say!("ask whoever cordoned {} whether maintenance goes on; if not, uncordon it: the scheduler places the monitor within seconds (do not delete the monitor and do not set allowMultiplePerNode)", names))
-            .command(format!("kubectl uncordon {names}"));
+            .step(Command::changes(format!("kubectl uncordon {names}")));
     }
     if let Some(node) = blocked.first() {
         return Remedy::proved(say!(

@@ -38,7 +38,7 @@ pub(super) fn too_low(
         max,
         highest
     ));
-    let remedy = rewrite(facts.cluster()?, "maxMonId", &highest.to_string()).into_iter().fold(remedy, Remedy::command);
+    let remedy = remedy.steps(rewrite(facts.cluster()?, "maxMonId", &highest.to_string()));
     // The monitor that it tries to make: further evidence only.
     let canary = |next: &str| format!("{PREFIX}{next}-canary-");
     let pods = facts.mon_pods().settled()?.unwrap_or_default();

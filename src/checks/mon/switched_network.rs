@@ -9,6 +9,7 @@ use crate::facts::{Facts, Gap, Settled, kinds};
 use crate::objects::kube::Service;
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 
 /// Puts every pod of Rook on the host network.
 pub(super) const ENFORCE: &str = "ROOK_ENFORCE_HOST_NETWORK";
@@ -49,8 +50,8 @@ pub(super) fn switched(
         setting,
         mon.id
     ))
-    .command(undo)
-    .command(restart(operator_ns));
+    .step(undo)
+    .step(restart(operator_ns));
     let written = cluster.metadata.written_by(&["f:spec", "f:network", "f:provider"]);
     let changed = written.filter(|_| network.provider == "host").and_then(|it| it.time);
     let service = ObjectRef::of::<Service>(&service.metadata);
@@ -69,7 +70,7 @@ pub(super) fn switched(
     Ok(Some(finding))
 }
 
-fn remove(ns: &str, name: &str, field: &str) -> String {
+fn remove(ns: &str, name: &str, field: &str) -> Command {
     let patch = format!(r#"[{{"op":"remove","path":"/spec/network/{field}"}}]"#);
-    format!("kubectl -n {ns} patch cephcluster {name} --type json -p '{patch}'")
+    Command::disrupts(format!("kubectl -n {ns} patch cephcluster {name} --type json -p '{patch}'"))
 }

@@ -11,6 +11,7 @@ use crate::objects::ceph::{FsDump, Osd};
 use crate::objects::kube::Pod;
 use crate::objects::multus::NETWORK_STATUS;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -109,12 +110,11 @@ fn finding(network: &StorageNetwork<'_>, address: IpAddr, pods: &[&Pod]) -> Find
         clauses(pods.iter().map(who))
     );
     let is_osd = |pod: &&&Pod| pod.metadata.name.starts_with("rook-ceph-osd-");
-    let mut remedy = Remedy::proved(say!(
+    let remedy = Remedy::proved(say!(
         "delete one of the pods, so that it gets another address (an OSD only if no other of them can go). Then upgrade whereabouts: its ip-reconciler before 0.6 frees addresses of pods that are just starting. Until then suspend the CronJob ip-reconciler"
-    ));
-    remedy.commands.extend(pods.iter().find(|pod| !is_osd(pod)).or(pods.last()).map(|pod| delete(pod)));
+    )).steps(pods.iter().find(|pod| !is_osd(pod)).or(pods.last()).map(|pod| delete(pod)));
     let suspend = r#"kubectl -n kube-system patch cronjob ip-reconciler -p '{"spec":{"suspend":true}}'"#;
-    let remedy = remedy.later("with whereabouts before 0.6, until it is upgraded", suspend);
+    let remedy = remedy.step(Command::changes(suspend).when("with whereabouts before 0.6, until it is upgraded"));
     let status =
         pods.iter().map(|pod| Evidence::field(&ObjectRef::pod(pod), NETWORK_STATUS, format!("{full} {address}")));
     network

@@ -187,7 +187,7 @@ fn finding_of(book: &Book<'_>, leaks: &[Given<'_>], reservations: &[Reservation]
     let mut evidence = vec![book.counted()];
     for leak in leaks.iter().take(10) {
         let (command, seen) = release(book, leak, reservations);
-        remedy = remedy.later("if it is still found in ten minutes", &command);
+        remedy = remedy.step(command.when("if it is still found in ten minutes"));
         evidence.extend(seen);
     }
     Finding::new(severity, book.object(), summary, remedy).evidence(evidence)

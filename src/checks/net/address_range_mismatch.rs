@@ -11,6 +11,7 @@ use crate::facts::{Facts, Gap, Settled};
 use crate::objects::ceph::Osd;
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -100,7 +101,7 @@ fn finding(cluster: &CephCluster, role: &str, ranges: &[IpNet], summary: Text, c
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let edit = format!("kubectl -n {} edit cephcluster {}", object.namespace, object.name);
     let field = Evidence::field(&object, format!("spec.network.addressRanges.{role}"), list(ranges));
-    Finding::warning(object, summary, Remedy::guided(cure).command(edit)).evidence([field])
+    Finding::warning(object, summary, Remedy::guided(cure).step(Command::changes(edit))).evidence([field])
 }
 
 fn mismatch(

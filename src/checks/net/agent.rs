@@ -10,6 +10,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Each, Facts, Gap, Unknown};
 use crate::objects::kube::{ContainerStatus, Pod, Terminated};
 use crate::say;
+use crate::shell::Command;
 
 /// Of these pods the ones that crash or are not Ready for longer than a start takes, in full. A pod that
 /// was replaced by a good one on its node (an evicted one) does not count.
@@ -103,7 +104,7 @@ pub(crate) fn by_its_owner(pod: &Pod) -> Remedy {
         kind,
         owner
     ))
-    .later("unless a chart or an operator makes it", &edit)
+    .step(Command::disrupts(edit).when("unless a chart or an operator makes it"))
 }
 
 /// Whether a container of every pod of a DaemonSet crashes, on several nodes: no node has that fault of its own.
@@ -119,7 +120,7 @@ pub(crate) fn undone(finding: Finding, pod: &Pod) -> Finding {
     let remedy = Remedy::guided(say!(
         "delete no pod, as they fail alike on every node: repair once what all pods share (image and manifest of one release, an argument, a right, a setting of the hosts); if it began with a change of the DaemonSet, undo that"
     ));
-    Finding { remedy: remedy.command(undo), ..finding }
+    Finding { remedy: remedy.step(Command::disrupts(undo)), ..finding }
 }
 
 /// The pod of a DaemonSet, named so that the next one on its node is the same.
@@ -141,7 +142,7 @@ pub(crate) fn unreached<'r>(
     let settled = opened.seen.iter().filter(|(_, pod)| is_settled(pod, facts.now()));
     let findings = settled.map(|((row, failure), pod)| {
         let (summary, cure) = words(failure);
-        Finding::critical(object(row), summary, Remedy::guided(cure).command(super::delete(pod)).auto())
+        Finding::critical(object(row), summary, Remedy::guided(cure).step(super::delete(pod)).auto())
             .at([Place::node(&row.node)])
             .evidence([Evidence::pod_row(row, &row.ns)])
             .evidence(failure.quoted(1))

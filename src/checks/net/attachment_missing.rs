@@ -10,6 +10,7 @@ use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::kube::Pod;
 use crate::objects::multus::{NETWORK_STATUS, NETWORKS, Selection, interfaces, wanted_networks};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -92,14 +93,18 @@ fn finding(cluster: &Cluster, pod: &Pod, lacking: &[Selection], shared: &[Select
         node
     );
     let restart = match daemon_place(pod).as_ref().and_then(|place| place.as_daemon("osd")) {
-        Some(id) => format!("{} && {}", ceph_command(cluster, &format!("osd ok-to-stop {id}")), delete(pod)),
+        Some(id) => Command::disrupts(format!(
+            "{} && {}",
+            ceph_command(cluster, &format!("osd ok-to-stop {id}")),
+            delete(pod).text
+        )),
         None => delete(pod),
     };
     let remedy = if may_double {
         Remedy::proved(say!("fix NET012 first, as the new pod may take an address that another has; then {}", cure))
-            .later("when NET012 is fixed", &restart)
+            .step(restart.when("when NET012 is fixed"))
     } else {
-        Remedy::proved(cure).command(restart).auto()
+        Remedy::proved(cure).step(restart).auto()
     };
     let object = ObjectRef::pod(pod);
     let annotation = |key: &str| pod.metadata.annotations.get(key).map_or("absent", String::as_str).to_owned();

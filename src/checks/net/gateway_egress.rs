@@ -5,6 +5,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, known};
 use crate::objects::kube::{NetworkPolicy, Pod, PolicyRule, Service};
 use crate::say;
+use crate::shell::Command;
 
 pub(super) fn findings(facts: &Facts<'_>, blind: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let ns = &facts.cluster()?.ns;
@@ -66,7 +67,7 @@ fn finding(policy: &NetworkPolicy, service: &Service, asked: u16, listens: u16, 
         listens,
         asked
     ))
-    .command(format!("kubectl -n {ns} edit networkpolicy {name}"));
+    .step(Command::changes(format!("kubectl -n {ns} edit networkpolicy {name}")));
     let evidence = [
         Evidence::field(&object, "spec.egress[].ports", asked),
         Evidence::field(&ObjectRef::pod(pod), "spec.containers[].ports", listens),

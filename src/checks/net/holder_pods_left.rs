@@ -5,6 +5,7 @@ use crate::facts::{Facts, Gap};
 use crate::lang::listed;
 use crate::objects::kube::{ConfigMap, DaemonSet, Deployment};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -80,13 +81,15 @@ fn finding(holders: &[&DaemonSet], operator: &Deployment, tag: &str, severity: S
     ));
     let remedy = holders.iter().fold(remedy, |remedy, it| {
         let labels = crate::shell::quoted(&it.pod_labels());
-        remedy.later(
-            "when a node is drained",
-            &format!("kubectl -n {ns} delete pod -l {labels} --field-selector spec.nodeName=<node>"),
+        remedy.step(
+            Command::disrupts(format!("kubectl -n {ns} delete pod -l {labels} --field-selector spec.nodeName=<node>"))
+                .when("when a node is drained"),
         )
     });
-    let remedy =
-        remedy.later("when every node is done", &format!("kubectl -n {ns} delete daemonset {}", names.join(" ")));
+    let remedy = remedy.step(
+        Command::disrupts(format!("kubectl -n {ns} delete daemonset {}", names.join(" ")))
+            .when("when every node is done"),
+    );
     let image = operator.spec.template.spec.containers.first().map_or("", |container| container.image.as_str());
     let counts = holders.iter().zip(&objects).map(|(it, object)| {
         let (wanted, ready) = (it.status.desired_number_scheduled, it.status.number_ready);

@@ -9,6 +9,7 @@ use crate::facts::{Facts, Gap};
 use crate::lang::listed;
 use crate::objects::kube::Pod;
 use crate::objects::multus::{NetworkAttachment, Selection};
+use crate::shell::Command;
 use crate::{plural, say};
 
 /// Addresses that are kept for nobody.
@@ -17,7 +18,7 @@ pub(super) struct Idle {
     pub size: u128,
     /// `4 for earlier sandboxes of the very pods that wait`
     pub holders: Text,
-    pub commands: Vec<String>,
+    pub commands: Vec<Command>,
     pub evidence: Vec<Evidence>,
 }
 

@@ -15,6 +15,7 @@ use crate::objects::ceph::Status;
 use crate::objects::kube::Event;
 use crate::objects::multus::{NetworkAttachment, Plugin};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -122,9 +123,9 @@ fn finding(public: &StorageNetwork<'_>, nad: &NetworkAttachment, node: &NodeRow,
         "see on {} whether it has a route into the public network. If not, give the host an interface (with macvlan a shim) with an address and a permanent route to the pods' range, and the NAD a route to the hosts' range. Then restart the OSDs, one failure domain at a time: they take the new route",
         name
     ))
-    .command(format!("kubectl debug node/{name} -it --profile=sysadmin --image=busybox -- ip route"))
-    .later("if the host lacks the route, until its next boot", &format!("ip route add {range} dev <interface>  # on {name}"))
-    .later("to add the range of the hosts to ipam.routes", &edit_nad(&public.selection.ns, &public.selection.name));
+    .step(Command::reads(format!("kubectl debug node/{name} -it --profile=sysadmin --image=busybox -- ip route")))
+    .step(Command::changes(format!("ip route add {range} dev <interface>")).on(name).when("if the host lacks the route, until its next boot"))
+    .step(edit_nad(&public.selection.ns, &public.selection.name).when("to add the range of the hosts to ipam.routes"));
     let events: Vec<&Event> = group.iter().flat_map(|failing| failing.events.iter().copied()).collect();
     Finding::new(severity, ObjectRef::node(name), summary, remedy)
         .also([public.object()])

@@ -5,6 +5,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Settled};
 use crate::objects::kube::ConfigMap;
 use crate::say;
+use crate::shell::Command;
 
 /// Cilium then renames every other configuration, that of Multus too, whenever its agent starts.
 const EXCLUSIVE: &str = "cni-exclusive";
@@ -19,21 +20,18 @@ pub(super) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
         "{}: Cilium renames the CNI configuration of Multus, as its setting cni-exclusive is true",
         finding.summary
     );
-    let Remedy { summary: way, commands, .. } = finding.remedy.clone();
+    let Remedy { summary: way, steps, .. } = finding.remedy.clone();
     let remedy = Remedy::proved(say!(
         "set cni.exclusive: false in the Helm values of Cilium, restart its agents and then Multus, which writes its configuration again. After that {}",
         way
     ))
-    .command(r#"kubectl -n kube-system patch configmap cilium-config --type merge -p '{"data":{"cni-exclusive":"false"}}'"#)
-    .command("kubectl -n kube-system rollout restart daemonset cilium");
+    .step(Command::changes(r#"kubectl -n kube-system patch configmap cilium-config --type merge -p '{"data":{"cni-exclusive":"false"}}'"#))
+    .step(Command::disrupts("kubectl -n kube-system rollout restart daemonset cilium"));
     let remedy = multus_daemon_sets(facts)?.iter().fold(remedy, |remedy, set| {
         let restart = format!("kubectl -n {} rollout restart daemonset {}", set.metadata.namespace, set.metadata.name);
-        remedy.later("when its agents are Ready", &restart)
+        remedy.step(Command::disrupts(restart).when("when its agents are Ready"))
     });
-    let remedy = commands.into_iter().fold(remedy, |remedy, command| match command.starts_with('#') {
-        true => remedy.command(command),
-        false => remedy.later("when Multus is Ready again", &command),
-    });
+    let remedy = remedy.steps(steps.into_iter().map(|step| step.or_when("when Multus is Ready again")));
     let seen = Evidence::field(&ObjectRef::of::<ConfigMap>(&config.metadata), "data.cni-exclusive", "true");
     Ok(Finding { summary, remedy, ..finding }.evidence([seen]))
 }

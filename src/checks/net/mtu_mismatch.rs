@@ -110,7 +110,7 @@ fn apart(network: &StorageNetwork<'_>, sizes: &Sizes<'_>) -> Finding {
         "set one MTU along the network: on the hosts' interface, the switch and the NAD; then delete the pods that have another, one failure domain at a time and only when ceph osd ok-to-stop agrees"
     ));
     for (_, pod) in wrong().take(4) {
-        remedy = remedy.later("when ceph osd ok-to-stop agrees and the one before is back", &delete(pod));
+        remedy = remedy.step(delete(pod).when("when ceph osd ok-to-stop agrees and the one before is back"));
     }
     let shown = sizes.values().filter_map(|pods| pods.first());
     network
@@ -150,7 +150,7 @@ fn beside(network: &StorageNetwork<'_>, attachments: &[NetworkAttachment], sever
     let all = [(nad, ours)].into_iter().chain(others.iter().copied());
     let seen =
         all.map(|(it, mtu)| Evidence::field(&ObjectRef::of::<NetworkAttachment>(&it.metadata), "spec.config mtu", mtu));
-    Some(network.finding(severity, summary, edits.fold(remedy, Remedy::command)).detail("nad").evidence(seen))
+    Some(network.finding(severity, summary, remedy.steps(edits)).detail("nad").evidence(seen))
 }
 
 /// The size that a NAD sets; without one an interface takes that of its master. A later plugin has the last word.

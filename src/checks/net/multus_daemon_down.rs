@@ -71,7 +71,7 @@ fn stopped(pod: &Pod, is_missed: bool) -> Finding {
         Some(status) => more_memory(pod, &status.name),
         None if fails_anew(pod) => by_its_owner(pod),
         None => Remedy::guided(say!("delete the Multus pod on {}; pods of that node then start by themselves", node))
-            .command(delete(pod))
+            .step(delete(pod))
             .auto(),
     };
     if is_thin(pod) && !is_missed {

@@ -8,6 +8,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::{DaemonSet, Pod};
 use crate::products::multus::DAEMON_SET;
+use crate::shell::Command;
 use crate::{plural, say};
 
 /// The kubelet ended the pod since the node was short of something.
@@ -29,16 +30,21 @@ pub(super) fn evicted(pod: &Pod) -> Option<Finding> {
     let is_protected = pod.spec.priority_class_name.starts_with("system-");
     let remedy = if is_protected {
         Remedy::proved(say!("free {} on {}, then delete the evicted pod: its DaemonSet recreates it, and the pods that wait start by themselves", short, node))
-            .command(delete(pod))
+            .step(delete(pod))
     } else {
         let remedy = Remedy::proved(say!(
             "free {} on {}, then delete the evicted pod: its DaemonSet recreates it, and the pods that wait start by themselves. It is among the first to be evicted, as it has no priority and may use more than it requests: give it `priorityClassName: system-node-critical`, as other daemons of a node have",
             short,
             node
         ))
-        .command(delete(pod));
+        .step(delete(pod));
         let patch = r#"{"spec":{"template":{"spec":{"priorityClassName":"system-node-critical"}}}}"#;
-        node_by_node(remedy, ns, owner, format!("kubectl -n {ns} patch daemonset {owner} --type merge -p '{patch}'"))
+        node_by_node(
+            remedy,
+            ns,
+            owner,
+            Command::disrupts(format!("kubectl -n {ns} patch daemonset {owner} --type merge -p '{patch}'")),
+        )
     };
     let object = ObjectRef::pod(pod);
     let finding = Finding::critical(object.clone(), summary, remedy)

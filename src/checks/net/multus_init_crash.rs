@@ -8,6 +8,7 @@ use crate::knowledge::Step;
 use crate::objects::kube::{ContainerStatus, Pod};
 use crate::products::multus::DAEMON_SET;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -71,7 +72,7 @@ fn remedy(pod: &Pod, text: &str) -> Remedy {
     let owner = pod.metadata.controller().map_or(DAEMON_SET, |owner| owner.name.as_str());
     let edit = |remedy: Remedy| {
         let remedy = Remedy { summary: say!("{}; {}", remedy.summary, NODE_BY_NODE()), ..remedy };
-        node_by_node(remedy, ns, owner, format!("kubectl -n {ns} edit daemonset {owner}"))
+        node_by_node(remedy, ns, owner, Command::disrupts(format!("kubectl -n {ns} edit daemonset {owner}")))
     };
     if let Some(status) = killed(pod) {
         return edit(Remedy::proved(say!("raise the memory limit of init container {}", status.name)));
@@ -81,7 +82,7 @@ fn remedy(pod: &Pod, text: &str) -> Remedy {
             "repair what ends the init container; if it names nothing, the container runtime's log on {} does. Then delete the pod to skip its back-off",
             node
         ))
-        .command(delete(pod));
+        .step(delete(pod));
         // Without a reason nobody knows whether the cause has passed.
         return if text.is_empty() { remedy } else { remedy.auto() };
     };

@@ -9,6 +9,7 @@ use crate::objects::kube::{DaemonSet, Node, Pod};
 use crate::objects::multus::interfaces;
 use crate::products::multus;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -100,7 +101,7 @@ fn uncovered(node: &str, daemons: &[&PodRow], set: &DaemonSet) -> Finding {
         "let the DaemonSet run on node {}: see its tolerations and node selector against the node's taints and labels; then delete the pods that started without their interface, one by one",
         node
     ))
-    .later("to add a toleration or widen its selector", &format!("kubectl -n {} edit daemonset {}", daemon_set.namespace, daemon_set.name));
+    .step(Command::disrupts(format!("kubectl -n {} edit daemonset {}", daemon_set.namespace, daemon_set.name)).when("to add a toleration or widen its selector"));
     let summary = say!(
         "node {} carries Ceph daemons ({}) and has no Multus pod",
         node,
@@ -117,5 +118,5 @@ fn install() -> Remedy {
     let remedy = Remedy::guided(say!(
         "install Multus, with a fixed image tag and more memory than the manifest of its release sets; then restart the Ceph pods that started without it, monitors one by one"
     ));
-    multus::install().into_iter().fold(remedy, Remedy::command)
+    remedy.steps(multus::install().map(Command::disrupts))
 }

@@ -57,7 +57,7 @@ fn finding(pod: &Pod, failure: &Failure<'_>) -> Finding {
         "delete the Multus pod on {}, which makes a new token; pods of that node then start by themselves. If it comes back, compare the clock of the node, and upgrade Multus to a release that renews the token",
         node
     ))
-    .command(delete(pod))
+    .step(delete(pod))
     .auto();
     let object = ObjectRef::pod(pod);
     let started = pod.status.start_time.map(|start| Evidence::field(&object, "status.startTime", start));

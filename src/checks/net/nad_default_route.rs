@@ -127,9 +127,8 @@ pub(crate) fn remedy(
     let must_wait = nad_host_local_shared::is_shared(network, rows);
     let being_made = !rows.iter().any(|row| row.name.starts_with("rook-ceph-osd-"));
     let rows: Vec<&PodRow> = rows.iter().copied().filter(|row| network.carries(row)).collect();
-    let remedy = by_hand(cluster, &rows, being_made).into_iter().fold(remedy, |remedy, restart| {
-        if must_wait { remedy.later("when NET012 is fixed", &restart) } else { remedy.command(restart) }
-    });
+    let restarts = by_hand(cluster, &rows, being_made).into_iter();
+    let remedy = remedy.steps(restarts.map(|step| if must_wait { step.or_when("when NET012 is fixed") } else { step }));
     if repair.why_by_hand().is_none() { remedy.auto() } else { remedy }
 }
 

@@ -100,10 +100,9 @@ fn finding(network: &StorageNetwork<'_>, nodes: usize, doubles: &Doubles<'_>, os
     );
     let of = |pod: &Pod| osds.iter().find(|osd| daemon_place(pod) == Some(Place::daemon("osd", osd.osd)));
     let down = pods.iter().find(|pod| of(pod).is_some_and(|osd| osd.up == 0)).or(pods.last());
-    let mut remedy = Remedy::proved(say!(
+    let remedy = Remedy::proved(say!(
         "delete the pod whose daemon is down (of an OSD after ceph osd ok-to-stop), so that it gets another address; then change the ipam of the NAD to whereabouts with a range above the addresses in use, and restart the daemons one failure domain at a time"
-    ));
-    remedy.commands.extend(down.map(|pod| delete(pod)));
+    )).steps(down.map(|pod| delete(pod)));
     let all = || doubles.iter().flat_map(|(address, pods)| pods.iter().map(move |pod| (address.to_string(), *pod)));
     let status =
         all().map(|(address, pod)| Evidence::field(&ObjectRef::pod(pod), NETWORK_STATUS, format!("{full} {address}")));

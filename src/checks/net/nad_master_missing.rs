@@ -5,6 +5,7 @@ use crate::check::{Answered, Finding, Remedy};
 use crate::facts::{Cluster, Facts, Gap};
 use crate::objects::multus::NetworkAttachment;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -49,12 +50,9 @@ fn finding(cluster: &Cluster, failure: &Failure<'_>, network: Option<&NetworkAtt
         node,
         master
     ))
-    .command(format!("ip -br link  # on {}", node.english()))
-    .later(
-        "if it shows the card under another name, until the next boot",
-        &format!("ip link property add dev <interface> altname {link}  # on {}", node.english()),
-    );
+    .step(Command::reads("ip -br link").on(node.english()))
+    .step(Command::changes(format!("ip link property add dev <interface> altname {link}")).on(node.english()).when("if it shows the card under another name, until the next boot"));
     let edit = network.map(|nad| edit_nad(&nad.metadata.namespace, &nad.metadata.name));
-    let remedy = edit.iter().fold(remedy, |remedy, edit| remedy.later("if no node has that name", edit));
+    let remedy = remedy.steps(edit.map(|edit| edit.when("if no node has that name")));
     failure.finding(cluster, failure.object(), summary, remedy).detail(named.unwrap_or("of that name"))
 }

@@ -10,6 +10,7 @@ use crate::objects::kube::Event;
 use crate::objects::multus::{NetworkAttachment, Selection, selections};
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -77,8 +78,9 @@ fn selector(cluster: &CephCluster, role: &str, text: &str, attachments: &[Networ
     if let Some(near) = nearest(&selection, attachments).filter(|_| !text.contains(['{', '@', ','])) {
         let patch = serde_json::json!({"spec": {"network": {"selectors": {role: near}}}}).to_string();
         let (ns, name, patch) = (&object.namespace, &object.name, crate::shell::quoted(&patch));
-        let command = format!("# if {near} is meant: kubectl -n {ns} patch cephcluster {name} --type merge -p {patch}");
-        finding.remedy.commands.insert(0, command);
+        let command = Command::disrupts(format!(" kubectl -n {ns} patch cephcluster {name} --type merge -p {patch}"))
+            .when(format!("if {near} is meant"));
+        finding.remedy.edit_steps(|steps| steps.insert(0, command));
     }
     Some(finding)
 }
@@ -86,7 +88,7 @@ fn selector(cluster: &CephCluster, role: &str, text: &str, attachments: &[Networ
 fn unreadable(cluster: &CephCluster, role: &str, error: Text) -> Finding {
     let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
     let remedy = Remedy::guided(say!("write the selector as <namespace>/<name> of one NAD"))
-        .command(format!("kubectl -n {ns} edit cephcluster {name}"));
+        .step(Command::changes(format!("kubectl -n {ns} edit cephcluster {name}")));
     let summary = say!("the selector of the cluster's {} network cannot be read: {}", role, error);
     Finding::critical(ObjectRef::of::<CephCluster>(&cluster.metadata), summary, remedy).detail(role)
 }
@@ -105,9 +107,9 @@ fn missing(severity: Severity, selection: &Selection, who: Text, attachments: &[
     let object = ObjectRef::new(kinds::NETWORK_ATTACHMENT, &selection.ns, &selection.name);
     let names = some_of(attachments.iter().map(NetworkAttachment::full_name), 8).english();
     let there = Evidence::field(&object, "NADs that exist", if attachments.is_empty() { "none" } else { &names });
-    let remedy = remedy.later(
-        "from its manifest or a backup",
-        &format!("kubectl -n {} apply -f <file>", crate::shell::quoted(&selection.ns)),
+    let remedy = remedy.step(
+        Command::changes(format!("kubectl -n {} apply -f <file>", crate::shell::quoted(&selection.ns)))
+            .when("from its manifest or a backup"),
     );
     Finding::new(severity, object, summary, remedy).at([Place::Network(full)]).evidence(near.is_none().then_some(there))
 }

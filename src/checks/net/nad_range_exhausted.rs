@@ -104,7 +104,7 @@ fn failing(
                     holders,
                     victims
                 );
-                let remedy = commands.into_iter().fold(release(), Remedy::command);
+                let remedy = release().steps(commands);
                 let finding = failure.finding(cluster, object, summary, remedy);
                 // What decides goes first.
                 Finding { evidence: evidence.into_iter().chain(finding.evidence).collect(), ..finding }

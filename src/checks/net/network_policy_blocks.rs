@@ -14,6 +14,7 @@ use crate::facts::{Facts, Gap, both};
 use crate::lang::listed;
 use crate::objects::kube::NetworkPolicy;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -152,12 +153,9 @@ fn finding(facts: &Facts<'_>, severity: Severity, group: &[&Blocked<'_>]) -> Res
             legs
         )
     };
-    let mut remedy = Remedy::guided(say!(
+    let remedy = Remedy::guided(say!(
         "allow the pods of the cluster's and the operator's namespace to reach the monitors (3300, 6789), mgr and OSDs (6800-7568), also in egress rules if there are any; policies add up, so one more that allows this is enough"
-    ));
-    remedy
-        .commands
-        .extend(objects.iter().map(|it| format!("kubectl -n {} edit networkpolicy {}", it.namespace, it.name)));
+    )).steps(objects.iter().map(|it| Command::changes( format!("kubectl -n {} edit networkpolicy {}", it.namespace, it.name))));
     let evidence = group.iter().flat_map(|it| it.policies.iter().map(move |policy| evidence(it, policy)));
     let mut finding = Finding::new(severity, objects[0].clone(), summary, remedy)
         .also(objects[1..].iter().cloned())

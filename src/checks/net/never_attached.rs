@@ -34,7 +34,7 @@ pub(super) fn never_attached(
     let remedy = Remedy::guided(say!(
         "restart the operator, which then writes these Deployments again with the network; a restart of the daemons alone changes nothing"
     ))
-    .command(restart(&cluster.operator_ns));
+    .step(restart(&cluster.operator_ns));
     // The operator comes to one daemon after the other.
     let at_work = is_rolling(facts.ceph_cluster()?, facts.now());
     let severity = if at_work { Severity::Info } else { Severity::Warning };

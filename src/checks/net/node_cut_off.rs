@@ -13,6 +13,7 @@ use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds, known};
 use crate::objects::cilium::CiliumNode;
 use crate::objects::kube::{DaemonSet, Node};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -143,13 +144,13 @@ fn by_calico(node: &str, daemon_sets: &[DaemonSet]) -> Remedy {
             "let Calico take the address that Kubernetes knows: kubernetes: NodeInternalIP in spec.calicoNetwork.nodeAddressAutodetectionV4 of its Installation. Its pods start anew, and the daemons of Ceph come back by themselves. The wrong address is that of another interface of {}, mostly a bridge for containers or virtual machines",
             node
         ))
-        .command(format!("kubectl patch installation default --type merge -p '{change}'"));
+        .step(Command::disrupts(format!("kubectl patch installation default --type merge -p '{change}'")));
     }
     Remedy::proved(say!(
         "let Calico take the address that Kubernetes knows: IP_AUTODETECTION_METHOD=kubernetes-internal-ip in the DaemonSet calico-node. Its pods start anew, and the daemons of Ceph come back by themselves. The wrong address is that of another interface of {}, mostly a bridge for containers or virtual machines",
         node
     ))
-    .command(format!("kubectl -n {ns} set env daemonset/calico-node IP_AUTODETECTION_METHOD=kubernetes-internal-ip"))
+    .step(Command::disrupts(format!("kubectl -n {ns} set env daemonset/calico-node IP_AUTODETECTION_METHOD=kubernetes-internal-ip")))
 }
 
 fn by_flannel(node: &str, own: &str, daemon_sets: &[DaemonSet]) -> Remedy {
@@ -160,13 +161,13 @@ fn by_flannel(node: &str, own: &str, daemon_sets: &[DaemonSet]) -> Remedy {
             own,
             node
         ))
-        .command(format!("kubectl -n {} edit daemonset {}", set.metadata.namespace, set.metadata.name)),
+        .step(Command::disrupts(format!("kubectl -n {} edit daemonset {}", set.metadata.namespace, set.metadata.name))),
         None => Remedy::proved(say!(
             "name the interface that has {} to Flannel: flannel-iface in /etc/rancher/k3s/config.yaml on {}. Restart K3s there; the daemons of Ceph come back by themselves",
             own,
             node
         ))
-        .later("when the file is changed", &format!("systemctl try-restart 'k3s*'  # on {node}")),
+        .step(Command::disrupts("systemctl try-restart 'k3s*'").on(node).when("when the file is changed")),
     }
 }
 
@@ -206,8 +207,8 @@ fn one_range(one: &CiliumNode, other: &CiliumNode, range: IpNet, unheard: &Unhea
         newer.name,
         older.name
     ))
-    .command("kubectl -n kube-system rollout restart deployment cilium-operator")
-    .command(others_on(&newer.name));
+    .step(Command::disrupts("kubectl -n kube-system rollout restart deployment cilium-operator"))
+    .step(others_on(&newer.name));
     let objects = [newer, older].map(ObjectRef::of::<CiliumNode>);
     let daemons = [newer, older].into_iter().filter_map(|meta| unheard.get(meta.name.as_str())).flatten();
     let seen = objects.clone().map(|object| Evidence::field(&object, "spec.ipam", range));

@@ -10,6 +10,7 @@ use crate::facts::{Facts, Gap, Settled, Unknown, kinds, known};
 use crate::lang::listed;
 use crate::objects::kube_ovn::Subnet;
 use crate::say;
+use crate::shell::Command;
 
 /// One pod may be special; on a node that took another configuration all are.
 const SOME: usize = 2;
@@ -55,7 +56,8 @@ fn finding(node: &str, pods: &[Addressed<'_>]) -> Finding {
         "move the configurations of other tools, such as Podman or CRI-O, away from /etc/cni/net.d on {}, and restart the Multus pod there, which takes the first file by name when it starts. Then delete the pods of that node that are on the pod network, CoreDNS among them; they come back with right addresses",
         node
     );
-    let restart = format!("kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}");
+    let restart =
+        Command::disrupts(format!("kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}"));
     let seen = pods.iter().take(4).map(|(row, address)| address_of(row, address));
     readdressed(node, (summary, cure), Some(restart), pods).evidence(seen)
 }

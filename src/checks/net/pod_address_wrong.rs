@@ -14,6 +14,7 @@ use crate::facts::{Facts, Gap, Select, Settled, both, known};
 use crate::lang::listed;
 use crate::objects::kube::{DaemonSet, Node};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -185,8 +186,8 @@ fn given_twice(address: IpAddr, one: &PodRow, other: &PodRow) -> Finding {
     let remedy = Remedy::guided(say!(
         "delete one of the pods, so that it gets another address (an OSD or monitor only if the others can spare it). Then see why the CNI plugin gave it twice: on both nodes /etc/cni/net.d must hold the same configuration, and nothing may have emptied the plugin's list of addresses"
     ))
-    .command(format!("kubectl -n {} delete pod {}", one.ns, one.name))
-    .command(format!("ls /etc/cni/net.d  # on {} and {}", one.node, other.node));
+    .step(Command::disrupts(format!("kubectl -n {} delete pod {}", one.ns, one.name)))
+    .step(Command::reads("ls /etc/cni/net.d").on(format!("{} and {}", one.node, other.node)));
     let object = |row: &PodRow| ObjectRef::pod_row(row, &row.ns, row.name.as_str());
     Finding::critical(object(one), summary, remedy)
         .also([object(other)])

@@ -9,6 +9,7 @@ use crate::checks::node::daemon_of;
 use crate::checks::opr::restart;
 use crate::facts::Cluster;
 use crate::facts::tables::PodRow;
+use crate::shell::Command;
 
 /// So many nodes are named with their OSDs; the others go the same way.
 const NODES_BY_HAND: usize = 12;
@@ -21,23 +22,24 @@ pub(super) type Addressed<'s> = (&'s PodRow, IpAddr);
 pub(super) fn readdressed(
     node: &str,
     (summary, cure): (Text, Text),
-    restart: Option<String>,
+    restart: Option<Command>,
     pods: &[Addressed<'_>],
 ) -> Finding {
     let remedy = Remedy::proved(cure)
-        .command(format!("ls /etc/cni/net.d  # on {node}"))
-        .later("for each file of another tool", &format!("mv /etc/cni/net.d/<file> /var/tmp/  # on {node}"));
-    let deletes = pods.iter().take(4).map(|(row, _)| format!("kubectl -n {} delete pod {}", row.ns, row.name));
-    let remedy = restart.into_iter().chain(deletes).fold(remedy, |remedy, step| remedy.later("then", &step));
-    Finding::critical(ObjectRef::node(node), summary, remedy.command(others_on(node)))
+        .step(Command::reads("ls /etc/cni/net.d").on(node))
+        .step(Command::changes("mv /etc/cni/net.d/<file> /var/tmp/").on(node).when("for each file of another tool"));
+    let deletes =
+        pods.iter().take(4).map(|(row, _)| Command::disrupts(format!("kubectl -n {} delete pod {}", row.ns, row.name)));
+    let remedy = remedy.steps(restart.into_iter().chain(deletes).map(|step| step.when("then")));
+    Finding::critical(ObjectRef::node(node), summary, remedy.step(others_on(node)))
         .at([Place::node(node)])
         .at(pods.iter().filter_map(|(row, _)| daemon_of(row)))
 }
 
 /// The pods of all namespaces are not read. A drain makes them anew, and minds their budgets.
-pub(super) fn others_on(node: &str) -> String {
-    let anew = format!("kubectl drain {node} --ignore-daemonsets; kubectl uncordon {node}");
-    format!("# then, for the pods of applications that still have an address of before: {anew}")
+pub(super) fn others_on(node: &str) -> Command {
+    Command::disrupts(format!("kubectl drain {node} --ignore-daemonsets; kubectl uncordon {node}"))
+        .when("then, for the pods of applications that still have an address of before")
 }
 
 pub(super) fn address_of(row: &PodRow, address: impl std::fmt::Display) -> Evidence {
@@ -47,12 +49,14 @@ pub(super) fn address_of(row: &PodRow, address: impl std::fmt::Display) -> Evide
 /// The commands by which a person recreates the pods of these rows, in the same order. In a cluster that is still
 /// being made there is no quorum to keep, and the operator, which waits for the monitors, comes after them. They may be
 /// pasted together, so none stops a monitor or an OSD that Ceph cannot spare.
-pub fn by_hand(cluster: &Cluster, rows: &[&PodRow], being_made: bool) -> Vec<String> {
+pub fn by_hand(cluster: &Cluster, rows: &[&PodRow], being_made: bool) -> Vec<Command> {
     let ns = &cluster.ns;
     let mut commands = Vec::new();
     let delete = |pod: &str| format!("kubectl -n {ns} delete pod {pod}");
     let if_spared = |ask: &str, pods: &str| format!("{} && {}", ceph_command(cluster, ask), delete(pods));
-    let wait = |label: &str| format!("kubectl -n {ns} wait pod -l {label} --for=condition=Ready --timeout=10m");
+    let wait = |label: &str| {
+        Command::reads(format!("kubectl -n {ns} wait pod -l {label} --for=condition=Ready --timeout=10m"))
+    };
     for kind in ["mon", "mgr", "mds", "rgw"] {
         let prefix = format!("rook-ceph-{kind}-");
         let of_kind = rows.iter().filter_map(|row| Some((*row, row.daemon_id(&prefix)?)));
@@ -62,7 +66,7 @@ pub fn by_hand(cluster: &Cluster, rows: &[&PodRow], being_made: bool) -> Vec<Str
                 _ => delete(&row.name),
             };
             let id = if kind == "rgw" { String::new() } else { format!(",ceph_daemon_id={id}") };
-            commands.extend([restart, wait(&format!("app=rook-ceph-{kind}{id}"))]);
+            commands.extend([Command::disrupts(restart), wait(&format!("app=rook-ceph-{kind}{id}"))]);
         }
         if kind == "mon" && being_made && !commands.is_empty() {
             commands.push(restart(&cluster.operator_ns));
@@ -78,11 +82,11 @@ pub fn by_hand(cluster: &Cluster, rows: &[&PodRow], being_made: bool) -> Vec<Str
         osds.sort_unstable();
         let ids: Vec<String> = osds.iter().map(|(id, _)| id.to_string()).collect();
         let pods: Vec<&str> = osds.iter().map(|(_, name)| *name).collect();
-        commands.push(if_spared(&format!("osd ok-to-stop {}", ids.join(" ")), &pods.join(" ")));
+        commands.push(Command::disrupts(if_spared(&format!("osd ok-to-stop {}", ids.join(" ")), &pods.join(" "))));
         commands.push(wait(&format!("app=rook-ceph-osd --field-selector spec.nodeName={node}")));
     }
     if more {
-        commands.push("# then, for the commands of the next nodes: kubectl rookdoctor diagnose".to_owned());
+        commands.push(Command::reads("kubectl rookdoctor diagnose").when("then, for the commands of the next nodes"));
     }
     commands
 }

@@ -9,7 +9,7 @@ use crate::check::{Evidence, ObjectRef};
 use crate::facts::{Facts, Gap, Select, kinds};
 use crate::objects::multus::{Ipam, Span};
 use crate::objects::whereabouts::{Allocation, IpPool, Reservation};
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// A range of a storage network, and the pool that holds what is given out of it.
 pub(crate) struct Book<'n> {
@@ -93,7 +93,7 @@ impl<'n> Book<'n> {
 
 /// How an address that nobody uses is given back, by hand, and what shows who it was given to. The tests in the patch
 /// keep it from touching an allocation that changed, and its reservation then stays, too.
-pub(crate) fn release(book: &Book<'_>, given: &Given<'_>, reservations: &[Reservation]) -> (String, Vec<Evidence>) {
+pub(crate) fn release(book: &Book<'_>, given: &Given<'_>, reservations: &[Reservation]) -> (Command, Vec<Evidence>) {
     let (ns, pool) = (&book.pool.metadata.namespace, &book.pool.metadata.name);
     let Given { address, key, allocation, ns: of, pod } = given;
     let path = format!("/spec/allocations/{key}");
@@ -114,7 +114,7 @@ pub(crate) fn release(book: &Book<'_>, given: &Given<'_>, reservations: &[Reserv
         let made = reservation.metadata.creation_timestamp;
         evidence.push(Evidence::field(&object, "spec.podref", &reservation.spec.podref).at(made));
     }
-    (command, evidence)
+    (Command::changes(command), evidence)
 }
 
 /// What keeps the address of this pod from being given out of another range.

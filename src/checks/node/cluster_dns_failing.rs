@@ -5,6 +5,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, kinds};
 use crate::objects::kube::Deployment;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -69,7 +70,7 @@ fn nobody(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let summary =
         say!("DNS has no pod (Deployment {} asks for {}): no name resolves in the cluster", meta.name, replicas);
     let fix = Remedy::guided(say!("ask who scaled it down, and scale it up"))
-        .command(format!("kubectl -n {} scale deploy {} --replicas=2", meta.namespace, meta.name));
+        .step(Command::changes(format!("kubectl -n {} scale deploy {} --replicas=2", meta.namespace, meta.name)));
     let evidence = Evidence::field(&object, "spec.replicas", replicas);
     Ok(Answered::judged(vec![Finding::critical(object, summary, fix).evidence([evidence])]))
 }
@@ -93,13 +94,15 @@ fn all_down(down: &[&PodRow], label: &str) -> Finding {
     let summary = say!("no DNS pod is Ready: no name resolves in the cluster");
     let remedy =
         Remedy::open(say!("repair what keeps the DNS pods from running; most often it is the network of their nodes"))
-            .later(
-                "when the network of their nodes is repaired, or these are cordoned",
-                &format!("kubectl -n {ns} delete pods -l '{label}'"),
+            .step(
+                Command::disrupts(format!("kubectl -n {ns} delete pods -l '{label}'"))
+                    .when("when the network of their nodes is repaired, or these are cordoned"),
             );
     let remedy = match down.iter().any(|row| row.name.starts_with("coredns-") && row.status == "CrashLoopBackOff") {
-        true => remedy
-            .later("if it began with a change of the Corefile", &format!("kubectl -n {ns} edit configmap coredns")),
+        true => remedy.step(
+            Command::changes(format!("kubectl -n {ns} edit configmap coredns"))
+                .when("if it began with a change of the Corefile"),
+        ),
         false => remedy,
     };
     Finding::critical(first, summary, remedy)

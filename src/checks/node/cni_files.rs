@@ -9,6 +9,7 @@ use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::kube::DaemonSet;
 use crate::products::{kube_ovn, multus};
 use crate::say;
+use crate::shell::Command;
 
 /// The finding with what follows from an agent that runs; as it is if none is seen to run.
 pub(super) fn despite_agent(facts: &Facts<'_>, node: &NodeRow, finding: Finding) -> Result<Finding, Gap> {
@@ -45,8 +46,8 @@ pub(super) fn despite_agent(facts: &Facts<'_>, node: &NodeRow, finding: Finding)
         "delete the pod {}: the new one writes the file again, and the node gets Ready by itself. If it does not, see whether the container runtime reads another folder than the pod writes to, or a broken file there comes first by name",
         writer.name
     ))
-    .command(format!("kubectl -n {} delete pod {}", writer.ns, writer.name))
-    .command(format!("ls -l /etc/cni/net.d  # on {}", node.name))
-    .later("if the files are right and the node stays NotReady", &restart_runtime(node));
+    .step(Command::disrupts(format!("kubectl -n {} delete pod {}", writer.ns, writer.name)))
+    .step(Command::reads("ls -l /etc/cni/net.d").on(&node.name))
+    .step(restart_runtime(node).when("if the files are right and the node stays NotReady"));
     Ok(Finding { summary, remedy, ..finding }.evidence(evidence))
 }

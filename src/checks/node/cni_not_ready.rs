@@ -8,6 +8,7 @@ use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Each, Facts, Gap, both};
 use crate::objects::kube::{Condition, DaemonSet, Node, Pod, condition};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -125,7 +126,7 @@ fn unavailable(row: &NodeRow, said: &Condition, agent: Option<&DaemonSet>) -> Fi
     let remedy = agent.iter().fold(remedy, |remedy, set| {
         let (ns, labels) = (&set.metadata.namespace, set.pod_labels());
         let delete = format!("kubectl -n {ns} delete pod -l {labels} --field-selector spec.nodeName={}", row.name);
-        remedy.later("so that the agent reports again", &delete)
+        remedy.step(Command::disrupts(delete).when("so that the agent reports again"))
     });
     let excerpt = format!("True, {}: {}", said.reason, said.message);
     let evidence = Evidence::field(&object, "status.conditions[NetworkUnavailable]", excerpt);
@@ -145,7 +146,7 @@ fn plugin_not_ready(row: &NodeRow, node: &Node) -> Option<Finding> {
     let ready = condition(&node.status.conditions, "Ready").filter(|ready| is_of_network(ready))?;
     let object = ObjectRef::node(&row.name);
     let summary = say!("network plugin of node {} is not ready: no pod can start there", row.name);
-    let remedy = Remedy::guided(say!("get the CNI's agent running on {}: it writes /etc/cni/net.d of the host. If that folder is empty and no agent is installed, install one", row.name)).command(format!("ls -l /etc/cni/net.d  # on {}", row.name));
+    let remedy = Remedy::guided(say!("get the CNI's agent running on {}: it writes /etc/cni/net.d of the host. If that folder is empty and no agent is installed, install one", row.name)).step(Command::reads("ls -l /etc/cni/net.d").on(&row.name));
     let evidence = Evidence::field(&object, "status.conditions[Ready]", &ready.message).at(ready.last_transition_time);
     let finding = Finding::new(Severity::Critical, object, summary, remedy).at([Place::node(&row.name)]);
     Some(finding.since(ready.last_transition_time).evidence([evidence]))
@@ -165,11 +166,14 @@ fn agent_down(set: &DaemonSet, row: &PodRow, pod: &Pod, now: Timestamp) -> Optio
     let remedy = Remedy::open(say!("repair what keeps {} from getting Ready", row.name));
     // One that crashes is started again anyway.
     let remedy = match row.status.ends_with("CrashLoopBackOff") {
-        true => remedy.later(
-            "if it began with a change of the DaemonSet",
-            &format!("kubectl -n {ns} rollout undo daemonset {name}"),
+        true => remedy.step(
+            Command::disrupts(format!("kubectl -n {ns} rollout undo daemonset {name}"))
+                .when("if it began with a change of the DaemonSet"),
         ),
-        false => remedy.later("if it hangs and names no fault", &format!("kubectl -n {ns} delete pod {}", row.name)),
+        false => remedy.step(
+            Command::disrupts(format!("kubectl -n {ns} delete pod {}", row.name))
+                .when("if it hangs and names no fault"),
+        ),
     };
     let said = Evidence::field(&object, "status.conditions[Ready]", &ready.message).at(since);
     let finding = Finding::warning(object, summary, remedy).at([Place::node(&row.node)]);

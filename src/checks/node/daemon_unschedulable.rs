@@ -10,6 +10,7 @@ use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::{Condition, Pod};
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 
 /// How the pods of the jobs are named that make OSDs.
@@ -105,21 +106,21 @@ struct Waiting<'s> {
     /// Where the field that keeps it from the nodes is set.
     set_in: Option<Text>,
     /// What cures it.
-    commands: Vec<String>,
+    commands: Vec<Command>,
 }
 
 /// The commands that would let a pod have a node, each if that is what is wanted.
-fn cures(facts: &Facts<'_>, pod: &Pod, reason: &Reason, words: &str, nodes: &[NodeRow]) -> Result<Vec<String>, Gap> {
+fn cures(facts: &Facts<'_>, pod: &Pod, reason: &Reason, words: &str, nodes: &[NodeRow]) -> Result<Vec<Command>, Gap> {
     if ["affinity", "tolerations", "resources"].contains(&reason.field) {
         let edit = source::of_placement(facts, pod)?;
-        return Ok(edit.map(|edit| format!("# to change its {}: {edit}", reason.field)).into_iter().collect());
+        return Ok(edit.map(|edit| edit.when(format!("to change its {}", reason.field))).into_iter().collect());
     }
     let wanted = wanted_nodes(pod, words, nodes);
     let cordoned = nodes.iter().filter(|node| node.is_ready() && node.is_cordoned());
     let cordoned = cordoned.filter(|node| wanted.contains(&Place::node(&node.name)));
     Ok(cordoned
         .take(3)
-        .map(|node| format!("# if no maintenance is going on: kubectl uncordon {}", node.name))
+        .map(|node| Command::changes(format!("kubectl uncordon {}", node.name)).when("if no maintenance is going on"))
         .collect())
 }
 
@@ -134,7 +135,7 @@ fn finding(facts: &Facts<'_>, waiting: Waiting<'_>, named: &str, nodes: &[NodeRo
     // A port that two want may be declared by mistake.
     let is_known = reason.field != "hostNetwork";
     let remedy = if is_known { Remedy::proved(fix) } else { Remedy::guided(fix) };
-    let remedy = commands.into_iter().fold(remedy, Remedy::command);
+    let remedy = remedy.steps(commands);
     let gone = bound_to(pod).filter(|host| node_of(host, nodes).is_none());
     let gone = gone.map(|host| osd_without_node(facts, row, pod, host)).transpose()?.flatten();
     let (summary, remedy) = gone.unwrap_or((summary, remedy));

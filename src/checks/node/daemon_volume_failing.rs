@@ -12,6 +12,7 @@ use crate::facts::{Facts, Gap, Settled, known};
 use crate::lang::listed;
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -134,7 +135,7 @@ fn finding(group: &[Waiting<'_>], class: Option<&StorageClass>) -> Option<Findin
             provider
         )
     };
-    let remedy = Remedy::guided(remedy).command(format!("kubectl -n {} edit cephcluster", first.row.ns));
+    let remedy = Remedy::guided(remedy).step(Command::changes(format!("kubectl -n {} edit cephcluster", first.row.ns)));
     let nodes = group.iter().filter(|it| !it.row.node.is_empty()).map(|it| Place::node(&it.row.node));
     Some(
         Finding::warning(object.clone(), summary, remedy)

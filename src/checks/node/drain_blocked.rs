@@ -12,6 +12,7 @@ use crate::lang::listed;
 use crate::objects::ceph::Status;
 use crate::objects::kube::{DisruptionBudget, Node, Pod};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -136,8 +137,8 @@ fn in_a_circle(
         "uncordon {}, wait until its OSDs are up and all placement groups are active+clean, and drain it again, one node at a time; or, if every other node's OSDs are up, delete that budget, which Rook makes again when it is needed",
         row.name
     ))
-    .command(format!("kubectl uncordon {}", row.name))
-    .later("instead, to go on with the drain", &format!("kubectl -n {ns} delete poddisruptionbudget {name}"));
+    .step(Command::changes(format!("kubectl uncordon {}", row.name)))
+    .step(Command::changes(format!("kubectl -n {ns} delete poddisruptionbudget {name}")).when("instead, to go on with the drain"));
     let closed = ObjectRef::of::<DisruptionBudget>(&budget.metadata);
     let closed = Evidence::field(&closed, "spec.maxUnavailable", 0).at(budget.metadata.creation_timestamp);
     let cordon = Evidence::field(&object, "spec.unschedulable", "true").at(since);
@@ -183,7 +184,7 @@ fn trimming(
     let remedy = Remedy::proved(say!(
         "upgrade Rook to 1.18.8 or later, which takes placement groups in snaptrim for healthy; until then set spec.disruptionManagement.pgHealthyRegex of the CephCluster in that way. Or wait until the trimming is over. Do not force the drain"
     ))
-    .command(patch_cluster(cluster, TRIMMING_IS_HEALTHY));
+    .step(Command::changes(patch_cluster(cluster, TRIMMING_IS_HEALTHY)));
     let closed = Evidence::field(&ObjectRef::of::<DisruptionBudget>(&budget.metadata), "status.disruptionsAllowed", 0);
     Some(
         Finding::warning(object, summary, remedy)
@@ -230,13 +231,13 @@ fn cordoned(
         let severity = if long { Severity::Warning } else { Severity::Info };
         let summary = say!("drain of node {} waits for the PodDisruptionBudget {}", row.name, name);
         let remedy = Remedy::proved(say!("make Ceph healthy and the drain goes on by itself: the budget allows the next pod once the other monitors are in quorum and all placement groups are active+clean; do not force the drain and do not delete the budget"))
-            .later("if Ceph needs this node to get healthy, stop the drain, then", &format!("kubectl uncordon {}", row.name));
+            .step(Command::changes(format!("kubectl uncordon {}", row.name)).when("if Ceph needs this node to get healthy, stop the drain, then"));
         return Finding::new(severity, object, summary, remedy).at(at).since(since).evidence(said);
     }
     if held.is_empty() {
         let summary = say!("node {} is cordoned; it keeps no Rook pod from running", row.name);
-        let remedy =
-            Remedy::advice(say!("uncordon it after the maintenance")).command(format!("kubectl uncordon {}", row.name));
+        let remedy = Remedy::advice(say!("uncordon it after the maintenance"))
+            .step(Command::changes(format!("kubectl uncordon {}", row.name)));
         return Finding::info(object, summary, remedy).at(at).since(since).evidence(said);
     }
     let names: Vec<Text> = held.iter().map(|(row, _)| name_of(row)).collect();
@@ -248,7 +249,7 @@ fn cordoned(
         return Finding::warning(object, summary, by_hand(row, budget, left)).at(at).since(since).evidence(said);
     }
     let remedy = Remedy::proved(say!("ask whoever cordoned {}; if no maintenance is going on, uncordon it", row.name))
-        .command(format!("kubectl uncordon {}", row.name));
+        .step(Command::changes(format!("kubectl uncordon {}", row.name)));
     Finding::warning(object, summary, remedy).at(at).since(since).evidence(said)
 }
 
@@ -260,9 +261,11 @@ fn by_hand(row: &NodeRow, budget: &DisruptionBudget, left: &[&PodRow]) -> Remedy
         row.name,
         budget.metadata.name
     ))
-    .command(format!("kubectl uncordon {}", row.name));
+    .step(Command::changes(format!("kubectl uncordon {}", row.name)));
     let delete = left.iter().map(|pod| format!("kubectl -n {} delete pod {}", pod.ns, pod.name));
-    delete.fold(remedy, |remedy, delete| remedy.later("instead, if Ceph says that it may stop", &delete))
+    delete.fold(remedy, |remedy, delete| {
+        remedy.step(Command::disrupts(delete).when("instead, if Ceph says that it may stop"))
+    })
 }
 
 fn is_running_osd(pod: &PodRow) -> bool {
@@ -282,7 +285,7 @@ fn out_of_service(node: &Node, held: &[Pending<'_>]) -> Finding {
     let name = &node.metadata.name;
     let summary = say!("node {} still has the taint out-of-service: nothing may run there", name);
     let remedy = Remedy::proved(say!("take the taint off once {} is well again and its volumes are detached", name))
-        .command(format!("kubectl taint nodes {name} {OUT_OF_SERVICE}-"));
+        .step(Command::changes(format!("kubectl taint nodes {name} {OUT_OF_SERVICE}-")));
     let taint = Evidence::field(&object, "spec.taints", OUT_OF_SERVICE);
     Finding::warning(object, summary, remedy)
         .at([Place::node(name.as_str())])

@@ -9,6 +9,7 @@ use crate::facts::{Facts, Gap, OPEN_AT_MOST, Settled, both};
 use crate::lang::listed;
 use crate::objects::kube::{Node, Pod};
 use crate::say;
+use crate::shell::Command;
 
 /// A node may join this long before the one that it replaces is deleted.
 const AHEAD: SignedDuration = SignedDuration::from_hours(7 * 24);
@@ -37,11 +38,8 @@ fn moved(row: &PodRow, id: u32, host: &str, nodes: &[&str]) -> Remedy {
         host,
         host
     ))
-    .later(
-        "if that node has the disk",
-        &format!("kubectl -n {} patch deployment rook-ceph-osd-{id} -p {}", row.ns, crate::shell::quoted(&patch.to_string())),
-    )
-    .command(format!("lsblk -f  # on {}; the disk of an OSD shows ceph_bluestore or LVM2_member", nodes.join(", ")))
+    .step(Command::disrupts(format!("kubectl -n {} patch deployment rook-ceph-osd-{id} -p {}", row.ns, crate::shell::quoted(&patch.to_string()))).when("if that node has the disk"))
+    .step(Command::reads("lsblk -f").on(nodes.join(", ")).note("the disk of an OSD shows ceph_bluestore or LVM2_member"))
 }
 
 /// What to say of a pod that is bound to a node of this name, which does not exist. None if it is no OSD's.
@@ -68,7 +66,7 @@ pub(super) fn osd_without_node(
         id,
         id
     ))
-    .later("if the machine is there, to register it again", &format!("systemctl restart kubelet  # on {host}"))
-    .command(ceph_command(facts.cluster()?, &format!("osd safe-to-destroy {id}")));
+    .step(Command::disrupts("systemctl restart kubelet").on(host).when("if the machine is there, to register it again"))
+    .step(Command::reads(ceph_command(facts.cluster()?, &format!("osd safe-to-destroy {id}"))));
     Ok(Some((summary, remedy)))
 }

@@ -9,6 +9,7 @@ use crate::facts::{Facts, Gap, Select, Settled, both};
 use crate::knowledge::Step;
 use crate::objects::kube::{Event, Pod};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -99,17 +100,18 @@ fn finding(facts: &Facts<'_>, image: &str, stuck: &[Stuck<'_>]) -> Result<Findin
     let mut objects = stuck.iter().map(|stuck| ObjectRef::pod(stuck.pod));
     let first = objects.next().unwrap_or_else(|| ObjectRef::node(""));
     let summary = say!("image {} cannot be pulled: {}", image, why);
-    let mut remedy = Remedy::guided(fix);
-    match stuck.first().filter(|_| decoded.is_some_and(|failure| failure.name == MISNAMED)) {
-        Some(it) => remedy.commands = source::of_image(facts, it.pod, image)?,
-        None => remedy.commands.extend(decoded.into_iter().flat_map(|failure| {
-            let node = stuck.first().map(|it| ("node".to_owned(), it.row.node.clone()));
-            cure_of(failure, &node.into_iter().collect()).commands
-        })),
-    }
-    if let (None, Some(it)) = (decoded, stuck.first()) {
-        remedy.commands.push(format!("crictl pull {}  # on {}", crate::shell::quoted(image), it.row.node));
-    }
+    let steps = match (decoded, stuck.first()) {
+        (Some(failure), Some(it)) if failure.name == MISNAMED => source::of_image(facts, it.pod, image)?,
+        (Some(failure), first) => {
+            let node = first.map(|it| ("node".to_owned(), it.row.node.clone()));
+            cure_of(failure, &node.into_iter().collect()).steps
+        }
+        (None, Some(it)) => {
+            vec![Command::changes(format!("crictl pull {}", crate::shell::quoted(image))).on(&it.row.node)]
+        }
+        (None, None) => Vec::new(),
+    };
+    let remedy = Remedy::guided(fix).steps(steps);
     let places = stuck.iter().flat_map(|it| [Some(Place::node(&it.row.node)), daemon_of(it.row)]).flatten();
     Ok(Finding::critical(first, summary, remedy).also(objects).detail(image).at(places).evidence(evidence))
 }

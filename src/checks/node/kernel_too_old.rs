@@ -4,6 +4,7 @@ use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -101,7 +102,8 @@ fn finding(node: &NodeRow, asks: Option<&'static str>, several: bool) -> Option<
     let object = ObjectRef::node(&node.name);
     let remedy = match severity {
         Severity::Info => Remedy::advice(fix),
-        _ => Remedy::guided(fix).later("to keep new pods off it until then", &format!("kubectl cordon {}", node.name)),
+        _ => Remedy::guided(fix)
+            .step(Command::changes(format!("kubectl cordon {}", node.name)).when("to keep new pods off it until then")),
     };
     let evidence = Evidence::field(&object, "status.nodeInfo.kernelVersion", name);
     Some(Finding::new(severity, object, summary, remedy).at([Place::node(&node.name)]).evidence([evidence]))

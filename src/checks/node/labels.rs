@@ -4,13 +4,13 @@ use crate::facts::{Facts, Gap, OPEN_AT_MOST};
 use crate::lang::listed;
 use crate::objects::kube::{LabelSelector, Node, Pod, Requirement};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 use super::scheduler::Reason;
 
 /// The rules of the pod's node affinity that no node fulfils, by itself or together; None if that is not what keeps it.
 /// Beside them the command that gives a node the labels that none has.
-pub(super) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<(Reason, Option<String>)>, Gap> {
+pub(super) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<(Reason, Option<Command>)>, Gap> {
     let terms = "/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms";
     let terms = pod.spec.affinity.pointer(terms).and_then(|terms| terms.as_array());
     // Of several terms one would do: that is another question for each.
@@ -63,12 +63,15 @@ pub(super) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<(Reason, Opti
 }
 
 /// None where a label must be absent, or is one that Kubernetes sets.
-fn labelling(lacking: &[&Requirement]) -> Option<String> {
+fn labelling(lacking: &[&Requirement]) -> Option<Command> {
     let labels = lacking.iter().map(|it| {
         let can_be_set = ["In", "Exists"].contains(&it.operator.as_str()) && !it.key.starts_with("kubernetes.io/");
         let value = it.values.first().map_or("true", String::as_str);
         can_be_set.then(|| format!("{}={}", quoted(&it.key), quoted(value)))
     });
     let labels: Vec<String> = labels.collect::<Option<_>>()?;
-    Some(format!("# for each node that is meant: kubectl label node <node> {}", labels.join(" ")))
+    Some(
+        Command::changes(format!(" kubectl label node <node> {}", labels.join(" ")))
+            .when("for each node that is meant"),
+    )
 }

@@ -14,7 +14,7 @@ use crate::objects::kube::{Container, ContainerStatus, DaemonSet, Pod, Terminate
 use crate::objects::rook::CephCluster;
 use crate::products::multus::DAEMON_SET;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -276,12 +276,12 @@ impl Setting {
         };
         let inner = format!(r#"{{"limits":{{"memory":"{limit}"}}}}"#);
         let patch = self.path.iter().rev().fold(inner, |inner, key| format!(r#"{{"{key}":{inner}}}"#));
-        let remedy = remedy.command(format!(
+        let remedy = remedy.step(Command::disrupts(format!(
             "kubectl -n {} patch {} {} --type merge -p '{{\"spec\":{patch}}}'",
             self.ns,
             self.kind.kind.to_lowercase(),
             self.name
-        ));
+        )));
         let remedy = if self.kind == kinds::FILESYSTEM { self.or_less_cache(remedy) } else { remedy };
         if self.is_mild { remedy.auto() } else { remedy }
     }
@@ -294,7 +294,7 @@ impl Setting {
             remedy.summary
         );
         let patch = format!("kubectl -n {} patch cephfilesystem {} --type merge -p '{QUARTER}'", self.ns, self.name);
-        Remedy { summary, ..remedy }.later("or, for a smaller cache", &patch)
+        Remedy { summary, ..remedy }.step(Command::disrupts(patch).when("or, for a smaller cache"))
     }
 }
 
@@ -314,12 +314,15 @@ pub(crate) fn more_memory(pod: &Pod, name: &str) -> Remedy {
 
 /// The command that gives a container twice the limit that was too small, and no less than what the issues of
 /// Multus found to do.
-pub(crate) fn set_memory(pod: &Pod, kind: &str, owner: &str, name: &str) -> String {
+pub(crate) fn set_memory(pod: &Pod, kind: &str, owner: &str, name: &str) -> Command {
     const LEAST: u64 = 256;
     let container = pod.spec.containers.iter().find(|container| container.name == name);
     let limit = container.and_then(|it| bytes(&text(it.resources.limits.get("memory")?)));
     let limit = limit.map_or(LEAST, |limit| (2.0 * limit / MIB) as u64).max(LEAST);
-    format!("kubectl -n {} set resources {kind} {owner} -c {name} --limits=memory={limit}Mi", pod.metadata.namespace)
+    Command::disrupts(format!(
+        "kubectl -n {} set resources {kind} {owner} -c {name} --limits=memory={limit}Mi",
+        pod.metadata.namespace
+    ))
 }
 
 fn too_small(cluster: &CephCluster) -> impl Iterator<Item = Finding> {
@@ -341,7 +344,10 @@ fn too_small(cluster: &CephCluster) -> impl Iterator<Item = Finding> {
             "raise spec.resources.{}.limits.memory; Rook then restarts these daemons one by one",
             daemon
         ))
-        .command(format!("kubectl -n {ns} patch cephcluster {name} --type merge -p {}", quoted(&patch.to_string())));
+        .step(Command::disrupts(format!(
+            "kubectl -n {ns} patch cephcluster {name} --type merge -p {}",
+            quoted(&patch.to_string())
+        )));
         let evidence = Evidence::field(&object, format!("spec.resources.{daemon}.limits.memory"), text(limit));
         Some(Finding::warning(object, summary, remedy).detail(daemon).evidence([evidence]))
     })
@@ -362,7 +368,7 @@ fn small_default(set: &DaemonSet) -> Option<Finding> {
         limit
     );
     let remedy = Remedy::advice(say!("raise it in advance: 256Mi or more"))
-        .command(format!("kubectl -n {ns} edit daemonset {name}"));
+        .step(Command::disrupts(format!("kubectl -n {ns} edit daemonset {name}")));
     let evidence = Evidence::field(&object, "spec.template.spec.containers[].resources.limits.memory", &limit);
     Some(Finding::info(object, summary, remedy).evidence([evidence]))
 }

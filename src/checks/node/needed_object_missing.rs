@@ -12,7 +12,7 @@ use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::lang::listed;
 use crate::objects::kube::{Claim, ConfigMap, Event, Pod};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -127,14 +127,16 @@ fn made_again(object: &ObjectRef) -> Remedy {
         "create {} again, or correct the name that the pods use for it; the pods then go on by themselves",
         object
     ))
-    .later("from its manifest or a backup", &format!("kubectl -n {ns} apply -f <file>"));
+    .step(Command::changes(format!("kubectl -n {ns} apply -f <file>")).when("from its manifest or a backup"));
     let kind = match object.kind.as_str() {
         "ConfigMap" => "configmap",
         "Secret" => "secret generic",
         _ => return remedy,
     };
-    remedy
-        .later("or from the files that it held", &format!("kubectl -n {ns} create {kind} {name} --from-file=<folder>"))
+    remedy.step(
+        Command::changes(format!("kubectl -n {ns} create {kind} {name} --from-file=<folder>"))
+            .when("or from the files that it held"),
+    )
 }
 
 fn finding(facts: &Facts<'_>, object: &ObjectRef, waiting: &[Waiting<'_>]) -> Result<Option<Finding>, Gap> {

@@ -7,6 +7,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, Unknown, both, kinds, known};
 use crate::objects::ceph::{Health, TimeSync};
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 
 check! {
@@ -186,8 +187,8 @@ fn remedy(host: Text, node: &str) -> Remedy {
         "repair the time source of {} and step its clock: run the commands on that host; the warning goes within 30 s; do not raise mon_clock_drift_allowed",
         host
     ))
-    .command(format!("chronyc makestep  # on {node}"))
-    .command(format!("chronyc sources -v  # on {node}"))
-    .later("if chrony does not run, or its sources were corrected", &format!("systemctl restart chronyd  # on {node}"))
-    .later("if the host has systemd-timesyncd instead", &format!("systemctl restart systemd-timesyncd  # on {node}"))
+    .step(Command::changes("chronyc makestep").on(node))
+    .step(Command::reads("chronyc sources -v").on(node))
+    .step(Command::disrupts("systemctl restart chronyd").on(node).when("if chrony does not run, or its sources were corrected"))
+    .step(Command::disrupts("systemctl restart systemd-timesyncd").on(node).when("if the host has systemd-timesyncd instead"))
 }

@@ -11,6 +11,7 @@ use crate::objects::kube::{Condition, Node, condition};
 use crate::products::kubernetes::NEEDS_CGROUP_V2;
 use crate::products::rook::minor;
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 
 check! {
@@ -97,10 +98,10 @@ fn unit(row: &NodeRow) -> &'static str {
 }
 
 /// The command that restarts the container runtime of a node.
-pub(super) fn restart_runtime(row: &NodeRow) -> String {
+pub(super) fn restart_runtime(row: &NodeRow) -> Command {
     match unit(row) {
-        "kubelet" => format!("systemctl restart containerd  # on {}; with CRI-O restart crio", row.name),
-        unit => format!("systemctl restart {unit}  # on {}", row.name),
+        "kubelet" => Command::disrupts("systemctl restart containerd").on(&row.name).note("with CRI-O restart crio"),
+        unit => Command::disrupts(format!("systemctl restart {unit}")).on(&row.name),
     }
 }
 
@@ -111,20 +112,22 @@ fn remedy(row: &NodeRow, ready: Option<&Condition>, is_fenced: bool) -> Remedy {
         "bring {} back (power, network, kubelet); replace its daemons only once it is proved to be off for good",
         name
     ));
-    let restart = format!("systemctl restart {unit}  # on {name}");
+    let restart = Command::disrupts(format!("systemctl restart {unit}")).on(name);
     let remedy = match ready.filter(|ready| ready.status == "False") {
         Some(ready) if is_of_network(ready) => remedy,
         Some(ready) if ["container runtime", "PLEG"].iter().any(|words| ready.message.contains(words)) => {
-            remedy.later("if the container runtime is down or hangs", &restart_runtime(row))
+            remedy.step(restart_runtime(row).when("if the container runtime is down or hangs"))
         }
-        Some(_) => remedy.later("when what the kubelet names is repaired", &restart),
-        None if is_fenced => remedy.later("if the host answers", &restart),
-        None => remedy.later("if the host answers", &restart).later(
-            "only if it is proved to be powered off, so that its pods and volumes can move",
-            &format!("kubectl taint node {name} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"),
+        Some(_) => remedy.step(restart.when("when what the kubelet names is repaired")),
+        None if is_fenced => remedy.step(restart.when("if the host answers")),
+        None => remedy.step(restart.when("if the host answers")).step(
+            Command::disrupts(format!(
+                "kubectl taint node {name} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
+            ))
+            .when("only if it is proved to be powered off, so that its pods and volumes can move"),
         ),
     };
-    remedy.command(format!("journalctl -u {unit} -n 50  # on {name}"))
+    remedy.step(Command::reads(format!("journalctl -u {unit} -n 50")).on(name))
 }
 
 fn finding(row: &NodeRow, ready: Option<&Condition>, is_fenced: bool, daemons: BTreeSet<Place>) -> Finding {

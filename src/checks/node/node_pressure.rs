@@ -6,10 +6,11 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, both};
-use crate::knowledge::{Step, commands};
+use crate::knowledge::{Step, steps};
 use crate::lang::listed;
 use crate::objects::kube::{Event, Node};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -102,7 +103,7 @@ impl Eater<'_> {
             "delete the pods of {} on the nodes that fill up: this deletes their files. Then stop the growth: switch the workload off if nobody needs it (rook-discover: ROOK_ENABLE_DISCOVERY_DAEMON=false), let it write to a volume, or give it a limit for ephemeral-storage",
             workload
         ))
-        .command(format!("kubectl -n {ns} delete pod {pod}"));
+        .step(Command::disrupts(format!("kubectl -n {ns} delete pod {pod}")));
         Finding { summary, remedy, ..finding }.evidence([Evidence::event(self.event)])
     }
 }
@@ -124,12 +125,13 @@ fn finding(name: &str, node: &Node, evicted: &[&PodRow], carries: bool) -> Optio
     };
     let fix = known.first().map_or_else(|| say!("delete what is left of the evicted pods"), |pressure| pressure.cure());
     let words = [("node".to_owned(), name.to_owned())].into();
-    let relief = known.iter().flat_map(|pressure| commands(&pressure.run, &words));
-    let mut remedy = relief.fold(Remedy::proved(fix), Remedy::command);
+    let relief = known.iter().flat_map(|pressure| steps(&pressure.run, &words));
+    let mut remedy = Remedy::proved(fix).steps(relief);
     let namespaces: BTreeSet<&str> = evicted.iter().map(|row| row.ns.as_str()).collect();
     for ns in namespaces {
-        remedy = remedy
-            .command(format!("kubectl -n {ns} delete pods --field-selector status.phase=Failed,spec.nodeName={name}"));
+        remedy = remedy.step(Command::changes(format!(
+            "kubectl -n {ns} delete pods --field-selector status.phase=Failed,spec.nodeName={name}"
+        )));
     }
     let conditions = pressures.iter().map(|it| {
         let excerpt = format!("{}: {}", it.reason, it.message);

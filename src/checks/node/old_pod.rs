@@ -11,11 +11,12 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::kube::{Deployment, LabelSelector, Pod};
 use crate::say;
+use crate::shell::Command;
 
 /// What stands in the way of a new pod.
 pub(super) struct Held {
     pub reason: Reason,
-    pub commands: Vec<String>,
+    pub commands: Vec<Command>,
     pub evidence: Vec<Evidence>,
 }
 
@@ -57,8 +58,10 @@ pub(super) fn held(facts: &Facts<'_>, row: &PodRow, pod: &Pod, words: &str) -> R
         "scale the old ReplicaSet down, so that the new pod takes the place; {}. For the next update, set the Deployment's strategy to Recreate, or its maxUnavailable to 1",
         meanwhile
     );
-    let scale = |left: usize| format!("kubectl -n {} scale replicaset {set_of_it} --replicas={left}", row.ns);
-    let last = (left > 0).then(|| format!("# once the new pod is Ready: {}", scale(0)));
+    let scale = |left: usize| {
+        Command::disrupts(format!("kubectl -n {} scale replicaset {set_of_it} --replicas={left}", row.ns))
+    };
+    let last = (left > 0).then(|| scale(0).when("once the new pod is Ready"));
     let commands = [scale(left)].into_iter().chain(last).collect();
     let strategy = &deployment.spec.strategy;
     let share = |value: &Value| if value.is_null() { "25%".to_owned() } else { text(value) };

@@ -6,6 +6,7 @@ use crate::checks::opr::operator;
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::Deployment;
 use crate::say;
+use crate::shell::Command;
 
 const CHART: &str = "helm.sh/chart";
 
@@ -39,7 +40,7 @@ pub(super) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
         "Use image and chart of the same release: remove image.tag from the chart's values, or set it to {}, and upgrade the Helm release. Or install the chart of the image's release. The pods then appear by themselves",
         chart
     ))
-    .command(format!("helm -n {ns} upgrade {name} rook-release/rook-ceph --version {chart} --reuse-values --set image.tag={chart}"));
+    .step(Command::disrupts(format!("helm -n {ns} upgrade {name} rook-release/rook-ceph --version {chart} --reuse-values --set image.tag={chart}")));
     let told = Evidence::field(&object, format!("image, and label {CHART}"), format!("{tag}, {chart}"));
     Ok(Finding { summary, remedy, ..finding }.evidence([told]))
 }

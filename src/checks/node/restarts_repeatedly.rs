@@ -12,6 +12,7 @@ use crate::facts::{Cluster, Facts, Gap, Select, Settled, both};
 use crate::lang::listed;
 use crate::objects::kube::{ContainerStatus, Event, Pod, Terminated};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -136,7 +137,10 @@ impl<'s> Restless<'s> {
         };
         let off = r#"{"disabled":true}"#.to_owned();
         let patch = path.iter().rev().fold(off, |inner, key| format!(r#"{{"{key}":{inner}}}"#));
-        remedy.command(format!("kubectl -n {} patch {kind} {name} --type merge -p '{{\"spec\":{patch}}}'", cluster.ns))
+        remedy.step(Command::disrupts(format!(
+            "kubectl -n {} patch {kind} {name} --type merge -p '{{\"spec\":{patch}}}'",
+            cluster.ns
+        )))
     }
 
     fn evidence(&self) -> impl Iterator<Item = Evidence> {

@@ -7,6 +7,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Pod;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -35,8 +36,10 @@ check! {
 const PATIENCE: SignedDuration = SignedDuration::from_mins(2);
 
 /// The command that has kube-proxy of a node write its rules anew.
-pub(crate) fn restart_proxy(node: &str) -> String {
-    format!("kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName={node}")
+pub(crate) fn restart_proxy(node: &str) -> Command {
+    Command::disrupts(format!(
+        "kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName={node}"
+    ))
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -69,7 +72,7 @@ fn finding(row: &PodRow, pod: &Pod, served: usize) -> Finding {
     );
     let remedy =
         Remedy::open(say!("repair what keeps it from getting Ready, then delete the pod so that it starts again"))
-            .command(format!("kubectl -n {} delete pod {}", row.ns, row.name));
+            .step(Command::disrupts(format!("kubectl -n {} delete pod {}", row.ns, row.name)));
     Finding::warning(object, summary, remedy)
         .at([Place::node(&row.node)])
         .since(pod.unready_since())

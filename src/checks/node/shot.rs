@@ -13,6 +13,7 @@ use crate::facts::{Cluster, Facts};
 use crate::lang::listed;
 use crate::objects::kube::Pod;
 use crate::say;
+use crate::shell::Command;
 
 /// What SIGKILL leaves.
 const KILLED: i32 = 137;
@@ -70,8 +71,8 @@ fn finding(cluster: &Cluster, node: &str, pods: &[(&PodRow, &Pod)]) -> Option<Fi
         "give the daemons requests and limits of memory in spec.resources of the CephCluster (mon, mgr and osd). The out-of-memory handler of the host, as Talos and systemd have one, then ends others first. Limit or move what fills the memory of {}",
         node
     ))
-    .command("kubectl top pods -A --sort-by=memory")
-    .command(format!("kubectl -n {ns} edit cephcluster {name}"));
+    .step(Command::reads("kubectl top pods -A --sort-by=memory"))
+    .step(Command::changes(format!("kubectl -n {ns} edit cephcluster {name}")));
     let ended = pods.iter().take(NAMED).map(|(_, pod)| {
         let object = ObjectRef::pod(pod);
         Evidence::field(&object, "last state of all containers", format!("Error exit code {KILLED}")).at(killed_at(pod))

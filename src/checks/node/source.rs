@@ -5,6 +5,7 @@ use crate::checks::opr::OPERATOR;
 use crate::facts::{Facts, Gap, Settled};
 use crate::objects::kube::Pod;
 use crate::products::rook::minor;
+use crate::shell::Command;
 
 /// From this release of Rook on the images of CSI have a ConfigMap of their own.
 const IMAGE_SET: (u32, u32) = (1, 20);
@@ -12,7 +13,7 @@ const IMAGE_SET: (u32, u32) = (1, 20);
 const DRIVER: &str = ".csi.ceph.com";
 
 /// The command that edits the placement and the resources of a pod; None where it is not known which object has them.
-pub(super) fn of_placement(facts: &Facts<'_>, pod: &Pod) -> Result<Option<String>, Gap> {
+pub(super) fn of_placement(facts: &Facts<'_>, pod: &Pod) -> Result<Option<Command>, Gap> {
     let cluster = facts.cluster()?;
     let Some((kind, name)) = pod.workload() else { return Ok(None) };
     let label = |key: &str| pod.metadata.labels.get(key).map(String::as_str);
@@ -30,7 +31,7 @@ pub(super) fn of_placement(facts: &Facts<'_>, pod: &Pod) -> Result<Option<String
 }
 
 /// The commands that correct an image of a pod.
-pub(super) fn of_image(facts: &Facts<'_>, pod: &Pod, image: &str) -> Result<Vec<String>, Gap> {
+pub(super) fn of_image(facts: &Facts<'_>, pod: &Pod, image: &str) -> Result<Vec<Command>, Gap> {
     let cluster = facts.cluster()?;
     let Some((kind, name)) = pod.workload() else { return Ok(Vec::new()) };
     if is_nobodys(facts, name) {
@@ -41,21 +42,22 @@ pub(super) fn of_image(facts: &Facts<'_>, pod: &Pod, image: &str) -> Result<Vec<
     }
     // Rook's own image is in the pods of OSDs and jobs, too.
     if image.contains("rook/ceph") {
-        return Ok(vec![format!("kubectl -n {} edit deployment {OPERATOR}", cluster.operator_ns)]);
+        return Ok(vec![Command::disrupts(format!("kubectl -n {} edit deployment {OPERATOR}", cluster.operator_ns))]);
     }
     if name.contains("csi") {
         let map =
             if has_image_set(facts)? { "rook-csi-operator-image-set-configmap" } else { "rook-ceph-operator-config" };
-        return Ok(vec![format!("kubectl -n {} edit configmap {map}", cluster.operator_ns)]);
+        return Ok(vec![Command::disrupts(format!("kubectl -n {} edit configmap {map}", cluster.operator_ns))]);
     }
     let (ns, name) = (&cluster.ns, &cluster.name);
     let runs = facts.ceph_cluster().settled()?.ok().map(|it| it.status.version.image.as_str());
     let back = runs.filter(|runs| !runs.is_empty() && *runs != image).map(|runs| {
         let patch = serde_json::json!({"spec": {"cephVersion": {"image": runs}}}).to_string();
         let patch = crate::shell::quoted(&patch);
-        format!("# or stay with the image that runs: kubectl -n {ns} patch cephcluster {name} --type merge -p {patch}")
+        Command::changes(format!(" kubectl -n {ns} patch cephcluster {name} --type merge -p {patch}"))
+            .when("or stay with the image that runs")
     });
-    Ok([format!("kubectl -n {ns} edit cephcluster {name}")].into_iter().chain(back).collect())
+    Ok([Command::disrupts(format!("kubectl -n {ns} edit cephcluster {name}"))].into_iter().chain(back).collect())
 }
 
 /// Whether no operator writes this workload.
@@ -69,6 +71,6 @@ fn has_image_set(facts: &Facts<'_>) -> Result<bool, Gap> {
     Ok(facts.is_without_rook() || rook_tag(facts)?.and_then(minor).is_some_and(|release| release >= IMAGE_SET))
 }
 
-fn edit(pod: &Pod, kind: &str, name: &str) -> String {
-    format!("kubectl -n {} edit {} {name}", pod.metadata.namespace, kind.to_lowercase())
+fn edit(pod: &Pod, kind: &str, name: &str) -> Command {
+    Command::disrupts(format!("kubectl -n {} edit {} {name}", pod.metadata.namespace, kind.to_lowercase()))
 }

@@ -6,6 +6,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, LogLine, Select, Settled, both};
 use crate::objects::kube::{Definition, Lease};
 use crate::say;
+use crate::shell::Command;
 
 /// Its namespace, its name, and that of its container and Lease.
 const NS: &str = "kube-system";
@@ -40,7 +41,7 @@ pub(super) fn standstill(facts: &Facts<'_>) -> Result<Option<Standstill>, Gap> {
             let remedy = Remedy::proved(say!(
                 "bring back what serves this kind, so that it can be listed; if nobody needs it, delete its APIService or CustomResourceDefinition"
             ))
-            .command("kubectl get apiservices | grep False");
+            .step(Command::reads("kubectl get apiservices | grep False"));
             Standstill { why: say!("it cannot list {}", error), remedy, evidence }
         }
     }))
@@ -84,8 +85,8 @@ fn conversion(
         served,
         crd
     ))
-    .command(format!("kubectl get {crd} -A"))
-    .command(format!("kubectl patch crd {crd} --type merge -p '{{\"spec\":{{\"conversion\":{{\"strategy\":\"None\",\"webhook\":null}}}}}}'"));
+    .step(Command::reads(format!("kubectl get {crd} -A")))
+    .step(Command::changes(format!("kubectl patch crd {crd} --type merge -p '{{\"spec\":{{\"conversion\":{{\"strategy\":\"None\",\"webhook\":null}}}}}}'")));
     evidence.extend(definition.map(|it| {
         let object = ObjectRef::of::<Definition>(&it.metadata);
         Evidence::field(

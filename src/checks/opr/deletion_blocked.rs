@@ -9,6 +9,7 @@ use crate::facts::{Facts, Gap, Settled, both, kinds, known};
 use crate::objects::kube::{Definition, Meta, condition};
 use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore};
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 
 check! {
@@ -133,7 +134,7 @@ fn definition_leaves(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<
     let remedy = Remedy::proved(say!(
         "delete nothing that the deletion waits for: that would destroy the data. Restore the resources with `kubectl rook-ceph restore-deleted` (plugin rook-ceph), or by Rook's disaster recovery guide, \"Restoring CRDs After Deletion\": stop the operator, save the resources, remove their finalizers, apply the CRDs and the resources again. With Helm, first set crds.enabled=true in the operator's chart, which deleted the CRDs"
     ))
-    .command(format!("kubectl rook-ceph -n {ns} restore-deleted cephclusters"));
+    .step(Command::disrupts(format!("kubectl rook-ceph -n {ns} restore-deleted cephclusters")));
     let object = ObjectRef::of::<Definition>(&definition.metadata);
     let stamp = Evidence::field(&object, "metadata.deletionTimestamp", since.to_string()).at(Some(since));
     Ok(Some(Finding::critical(object, summary, remedy).since(Some(since)).evidence([stamp]).denies(State::Definitions)))
@@ -154,7 +155,7 @@ fn finding(facts: &Facts<'_>, object: ObjectRef, meta: &Meta, why: Text, evidenc
         format!("kubectl rook-ceph --operator-namespace {home} -n {ns} restore-deleted {kind}s {}", object.name);
     let summary = say!("{} {} has been in deletion for {}: {}", object.kind, object.name, age, why);
     let remedy = Remedy::proved(say!("if the deletion was meant, delete what it waits for (volumes and buckets first: this destroys data); if it was a mistake, touch nothing and follow Rook's \"Restoring CRDs After Deletion\""))
-        .later("if it was a mistake, with the plugin rook-ceph", &restore);
+        .step(Command::disrupts(restore).when("if it was a mistake, with the plugin rook-ceph"));
     let stamp =
         Evidence::field(&object, "metadata.deletionTimestamp", since.map_or_else(String::new, |at| at.to_string()));
     Finding::warning(object, summary, remedy).since(since).evidence([stamp.at(since), evidence])

@@ -8,6 +8,7 @@ use crate::facts::{Cluster, Facts, Gap, both, kinds};
 use crate::objects::kube::{ConfigMap, Pod, condition};
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 
 check! {
@@ -91,7 +92,7 @@ fn finding(facts: &Facts<'_>, job: &str, pod: &Pod) -> Finding {
         say!("the job that asks the image for its Ceph version is not done after {}: {}", age, why)
     };
     let remedy = Remedy::open(say!("repair the reason; then delete the job, and the operator makes a new one"))
-        .command(format!("kubectl -n {ns} delete job {job}"));
+        .step(Command::changes(format!("kubectl -n {ns} delete job {job}")));
     let node = Some(&pod.spec.node_name).filter(|node| !node.is_empty()).map(Place::node);
     Finding::warning(ObjectRef::new(kinds::JOB, ns, job), summary, remedy)
         .also([ObjectRef::pod(pod)])
@@ -132,7 +133,7 @@ fn undeleted(facts: &Facts<'_>, map: &ConfigMap) -> Finding {
     let age = since.map_or_else(String::new, |at| ago(facts, at));
     let summary = say!("the operator waits for the deletion of ConfigMap {}, which has taken {}", JOB, age);
     let remedy = Remedy::guided(say!("bring back the controller of the quoted finalizer, or take the finalizer away: the ConfigMap only holds the answer of an earlier job"))
-        .later("if that controller is gone", &format!(r#"kubectl -n {} patch configmap {JOB} --type json -p '[{{"op":"remove","path":"/metadata/finalizers"}}]'"#, map.metadata.namespace));
+        .step(Command::changes(format!(r#"kubectl -n {} patch configmap {JOB} --type json -p '[{{"op":"remove","path":"/metadata/finalizers"}}]'"#, map.metadata.namespace)).when("if that controller is gone"));
     let evidence = Evidence::field(&object, "metadata.finalizers", map.metadata.finalizers.join(", ")).at(since);
     Finding::warning(object, summary, remedy).since(since).evidence([evidence])
 }

@@ -8,6 +8,7 @@ use crate::facts::{Facts, Gap, Settled};
 use crate::objects::kube::{Deployment, ManagedFields, Meta};
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 
 check! {
@@ -93,8 +94,10 @@ fn on_deployment(facts: &Facts<'_>, deployment: &Deployment, cluster: &CephClust
             "take the label away, one daemon at a time with clean PGs between them; the operator then updates it to the CephCluster's image"
         )
     };
-    let remedy = Remedy::proved(remedy)
-        .command(format!("kubectl -n {} label deploy {} {DO_NOT_RECONCILE}-", meta.namespace, meta.name));
+    let remedy = Remedy::proved(remedy).step(Command::changes(format!(
+        "kubectl -n {} label deploy {} {DO_NOT_RECONCILE}-",
+        meta.namespace, meta.name
+    )));
     let may = !differs && !image.is_empty() && runs_newer(deployment, cluster).is_none();
     let remedy = if may { remedy.auto() } else { remedy };
     let kind = meta.labels.get("ceph_daemon_type").zip(meta.labels.get("ceph_daemon_id"));
@@ -149,8 +152,10 @@ fn on_cluster(facts: &Facts<'_>, cluster: &CephCluster) -> Option<Finding> {
         DO_NOT_RECONCILE,
         set_by(facts, meta)
     );
-    let remedy = Remedy::proved(say!("ask why it was set, then take the label away"))
-        .command(format!("kubectl -n {} label cephcluster {} {DO_NOT_RECONCILE}-", meta.namespace, meta.name));
+    let remedy = Remedy::proved(say!("ask why it was set, then take the label away")).step(Command::changes(format!(
+        "kubectl -n {} label cephcluster {} {DO_NOT_RECONCILE}-",
+        meta.namespace, meta.name
+    )));
     let remedy = if waits(cluster).is_none() { remedy.auto() } else { remedy };
     let since = writer(meta).and_then(|writer| writer.time);
     Some(
@@ -176,7 +181,7 @@ fn to_be_wiped(cluster: &CephCluster) -> Option<Finding> {
     let remedy = Remedy::proved(say!(
         "Remove spec.cleanupPolicy.confirmation, also from the values or manifest that the CephCluster comes from; the operator then goes on. Do not delete the CephCluster while it is set: that destroys all data"
     ))
-    .command(format!("kubectl -n {} patch cephcluster {} --type merge -p '{patch}'", meta.namespace, meta.name));
+    .step(Command::changes(format!("kubectl -n {} patch cephcluster {} --type merge -p '{patch}'", meta.namespace, meta.name)));
     let writer = meta.written_by(&["f:spec", "f:cleanupPolicy", "f:confirmation"]);
     let evidence = Evidence::field(&object, "spec.cleanupPolicy.confirmation", confirmation);
     Some(

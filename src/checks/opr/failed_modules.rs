@@ -6,6 +6,7 @@ use crate::check::{Evidence, Finding, Remedy};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine};
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 
 pub(super) const FAILED: &str = "failed modules: \"";
@@ -34,7 +35,7 @@ pub(super) fn findings(facts: &Facts<'_>, pod: &PodRow, log: &Log) -> Result<Vec
             "repair what the error names. If it only took too long, restart the operator: it then sets up the module {} again",
             module
         ))
-        .command(format!("kubectl -n {ns} rollout restart deployment {OPERATOR}"));
+        .step(Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {OPERATOR}")));
         Finding::warning(object.clone(), summary, remedy)
             .detail(module)
             .denies(State::Modules)

@@ -2,6 +2,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -32,7 +33,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let Some(last) = told.max_by_key(|event| event.last_seen()) else { return Ok(Answered::passed()) };
     let about = last.message.split(':').next().unwrap_or_default().to_owned();
     let remedy = Remedy::proved(say!("mend {} by hand; the guard then goes on with others", about))
-        .command("kubectl rookdoctor fix history");
+        .step(Command::reads("kubectl rookdoctor fix history"));
     let summary = say!("the guard stopped: its fix of {} did not help", about);
     let finding = Finding::info(ObjectRef::cluster(cluster), summary, remedy).since(last.first_seen());
     Ok(Answered::judged(vec![finding.evidence([Evidence::event(last)])]))

@@ -7,6 +7,7 @@ use crate::facts::{Facts, Gap};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -67,8 +68,8 @@ fn finding(cluster: &CephCluster, operators: &[Deployment]) -> Finding {
     ));
     if let Some(home) = homes.first() {
         remedy = remedy
-            .command(format!("kubectl -n {home} patch cm {OPERATOR_CONFIG} --type merge -p '{{\"data\":{{\"{OWN_NAMESPACE_ONLY}\":\"false\"}}}}'"))
-            .command(format!("kubectl -n {home} rollout restart deploy/{OPERATOR}"));
+            .step(Command::changes(format!("kubectl -n {home} patch cm {OPERATOR_CONFIG} --type merge -p '{{\"data\":{{\"{OWN_NAMESPACE_ONLY}\":\"false\"}}}}'")))
+            .step(Command::disrupts(format!("kubectl -n {home} rollout restart deploy/{OPERATOR}")));
     }
     let never = cluster.status.phase.is_empty();
     let severity = if never { Severity::Critical } else { Severity::Warning };

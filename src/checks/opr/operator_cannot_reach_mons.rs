@@ -9,6 +9,7 @@ use crate::checks::node::service_proxy_down::restart_proxy;
 use crate::facts::{Facts, Gap, Log, LogLine, Settled, both};
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -97,14 +98,14 @@ fn finding(facts: &Facts<'_>, running: &[&str]) -> Result<Finding, Gap> {
     let object = operator_object(facts)?;
     let names = list(running.iter().copied());
     let summary = say!("the operator cannot reach the monitors, though pods of them run ({})", names);
-    let remedy = Remedy::guided(say!("if the quorum is lost, repair that first. Otherwise ask a monitor's address from the operator's pod: it must answer `ceph v2`. If not, check pod network, NetworkPolicy, Service proxy and routes of the storage network")).later("with the address of a monitor", &format!("kubectl -n {} exec deploy/{OPERATOR} -- curl -s -m 3 --output - telnet://<address>:3300", object.namespace));
+    let remedy = Remedy::guided(say!("if the quorum is lost, repair that first. Otherwise ask a monitor's address from the operator's pod: it must answer `ceph v2`. If not, check pod network, NetworkPolicy, Service proxy and routes of the storage network")).step(Command::reads(format!("kubectl -n {} exec deploy/{OPERATOR} -- curl -s -m 3 --output - telnet://<address>:3300", object.namespace)).when("with the address of a monitor"));
     // Where the pod runs is only for the link to a node's fault.
     let node = operator_pod(facts).settled()?.unwrap_or(None).map(|pod| pod.node.as_str());
     let node = node.filter(|node| !node.is_empty());
     let proxies = facts.pods_where("kube-system", SERVICE_PROXIES).settled()?.unwrap_or_default();
     let has_proxy = |node: &&&str| proxies.iter().any(|row| row.node == **node && row.name.starts_with("kube-proxy-"));
     let remedy = node.iter().filter(has_proxy).fold(remedy, |remedy, node| {
-        remedy.later("if the pod of a monitor answers and its Service does not", &restart_proxy(node))
+        remedy.step(restart_proxy(node).when("if the pod of a monitor answers and its Service does not"))
     });
     Ok(Finding::critical(object, summary, remedy).at(node.map(Place::node)))
 }
@@ -118,8 +119,8 @@ fn refused(object: ObjectRef, cluster: &CephCluster) -> Finding {
     };
     let summary = say!("the monitors answer the operator and refuse its key");
     let remedy = Remedy::proved(say!("if allowedCiphers of the CephCluster leaves out aes, allow aes and aes256k again with daemon.keyType aes; once every monitor runs with --mon-auth-emergency-allowed-ciphers take keyType back"))
-        .later("if allowedCiphers leaves out aes", &patch(r#""allowedCiphers":["aes","aes256k"],"daemon":{"keyType":"aes"}"#))
-        .later("when every monitor runs with that flag", &patch(r#""daemon":{"keyType":null}"#));
+        .step(Command::disrupts(patch(r#""allowedCiphers":["aes","aes256k"],"daemon":{"keyType":"aes"}"#)).when("if allowedCiphers leaves out aes"))
+        .step(Command::disrupts(patch(r#""daemon":{"keyType":null}"#)).when("when every monitor runs with that flag"));
     let own = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let allowed = cluster.spec.all.pointer("/security/cephx/allowedCiphers");
     let allowed = allowed.map_or_else(|| "not set".to_owned(), ToString::to_string);

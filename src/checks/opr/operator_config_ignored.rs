@@ -4,7 +4,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::{ConfigMap, Deployment};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -61,7 +61,7 @@ fn misplaced(map: &ConfigMap, home: &str) -> Finding {
     let summary =
         say!("the operator in {} does not read its settings from {}: {} have no effect", home, ns, keys.join(", "));
     let remedy = Remedy::guided(say!("move the settings into the ConfigMap in {}, then delete this one", home))
-        .command(format!("kubectl -n {home} edit cm {OPERATOR_CONFIG}"));
+        .step(Command::changes(format!("kubectl -n {home} edit cm {OPERATOR_CONFIG}")));
     let place = Evidence::field(&object, "metadata.namespace", ns);
     let settings = map.data.iter().take(8).map(|(key, value)| Evidence::field(&object, format!("data.{key}"), value));
     Finding::warning(object.clone(), summary, remedy).evidence([place]).evidence(settings)
@@ -72,7 +72,7 @@ fn absent(home: &str) -> Finding {
     let summary =
         say!("the ConfigMap {} is absent: only the operator's environment and defaults count", OPERATOR_CONFIG);
     let remedy = Remedy::advice(say!("create it, even if empty, so that settings have their place"))
-        .command(format!("kubectl -n {home} create cm {OPERATOR_CONFIG}"));
+        .step(Command::changes(format!("kubectl -n {home} create cm {OPERATOR_CONFIG}")));
     let evidence = Evidence::field(&object, "metadata", "no such ConfigMap");
     Finding::info(object, summary, remedy).detail("absent").evidence([evidence])
 }
@@ -92,9 +92,13 @@ fn overridden(map: &ConfigMap, operator: &Deployment) -> Option<Finding> {
         lost.iter().filter_map(|it| Some(quoted(&format!("{}-", it.split_once('=')?.0)))).collect();
     let object = ObjectRef::of::<Deployment>(&operator.metadata);
     let summary = say!("the ConfigMap overrides {} variables of the operator's Deployment: {}", lost.len(), first);
-    let remedy = Remedy::advice(say!("keep each setting in the ConfigMap only")).later(
-        "this restarts the operator",
-        &format!("kubectl -n {} set env deploy/{OPERATOR} {}", operator.metadata.namespace, unset.join(" ")),
+    let remedy = Remedy::advice(say!("keep each setting in the ConfigMap only")).step(
+        Command::disrupts(format!(
+            "kubectl -n {} set env deploy/{OPERATOR} {}",
+            operator.metadata.namespace,
+            unset.join(" ")
+        ))
+        .when("this restarts the operator"),
     );
     let evidence: Vec<Evidence> =
         lost.iter().take(8).map(|it| Evidence::field(&object, "spec.template.spec.containers[].env", it)).collect();

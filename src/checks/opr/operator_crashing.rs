@@ -9,6 +9,7 @@ use crate::facts::{Facts, Gap, Log, LogLine, Settled};
 use crate::knowledge::Step;
 use crate::objects::kube::{ContainerStatus, Pod, Terminated};
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 
 check! {
@@ -95,7 +96,8 @@ fn finding(
         let raise = format!("kubectl -n {ns} set resources deployment {OPERATOR} -c {OPERATOR} --limits=memory=1Gi");
         (
             say!("it is OOMKilled"),
-            Remedy::guided(say!("give it more memory, or no limit")).later("if its limit is lower", &raise),
+            Remedy::guided(say!("give it more memory, or no limit"))
+                .step(Command::disrupts(raise).when("if its limit is lower")),
             Some(&[State::PodLives][..]),
         )
     } else if let Some(failure) = words.and_then(|line| Step::OperatorStart.failure(&line.text)) {

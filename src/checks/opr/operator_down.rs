@@ -7,7 +7,7 @@ use crate::checks::img::rook_versions_mixed::LABEL;
 use crate::facts::{Facts, Gap, Settled, kinds, optional};
 use crate::objects::kube::{Deployment, condition};
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -78,8 +78,8 @@ fn absent(facts: &Facts<'_>, object: ObjectRef) -> Result<Finding, Gap> {
     let evidence = Evidence::field(&object, "metadata", "no such Deployment");
     let summary = say!("the namespace {} has no Deployment {}", object.namespace, OPERATOR);
     let remedy = Remedy::guided(say!("install the operator again in the version that the cluster had (`rook-version` on the daemons' Deployments); the custom resources and the data are untouched"))
-        .later("with Helm, and your values", &format!("helm -n {} upgrade --install {chart} -f values.yaml", object.namespace))
-        .later(&format!("without Helm, with your manifests of {release}"), "kubectl apply -f common.yaml -f operator.yaml");
+        .step(Command::disrupts(format!("helm -n {} upgrade --install {chart} -f values.yaml", object.namespace)).when("with Helm, and your values"))
+        .step(Command::disrupts("kubectl apply -f common.yaml -f operator.yaml").when(format!("without Helm, with your manifests of {release}")));
     Ok(Finding::warning(object, summary, remedy).evidence([evidence]))
 }
 
@@ -99,10 +99,10 @@ fn scaled_down(facts: &Facts<'_>, operator: &Deployment, object: ObjectRef) -> R
     let (stopped, scale) = (stopped(facts)?, format!("kubectl -n {ns} scale deploy {OPERATOR} --replicas=1"));
     // An operator that runs again starts these daemons, whatever is being done to their data.
     let remedy = match stopped.as_deref() {
-        Some([]) => {
-            remedy.command(scale).command(format!("kubectl -n {ns} rollout status deploy/{OPERATOR} --timeout=5m"))
-        }
-        _ => remedy.later("if no such work is going on", &scale),
+        Some([]) => remedy
+            .step(Command::changes(scale))
+            .step(Command::reads(format!("kubectl -n {ns} rollout status deploy/{OPERATOR} --timeout=5m"))),
+        _ => remedy.step(Command::changes(scale).when("if no such work is going on")),
     };
     let evidence = Evidence::field(&object, "spec.replicas", format!("0, written by {}", by.english())).at(when);
     let finding = Finding::warning(object, summary, remedy).since(when).lacks(Some(&[]));

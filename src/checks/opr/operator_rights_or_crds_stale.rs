@@ -8,6 +8,7 @@ use crate::facts::{Cluster, Facts, Gap, Log, LogLine, both};
 use crate::objects::kube::Deployment;
 use crate::products::{ceph_csi, rook};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -99,14 +100,17 @@ fn monitoring(cluster: &Cluster, operator: Option<&Deployment>) -> Remedy {
         Some(release) => Remedy::proved(say!(
             "set monitoring.enabled=true in the values of the operator's own chart, or switch monitoring off in the CephCluster: it asks for monitoring, and only this value gives the operator the rights for it"
         ))
-        .command(format!("{} --set monitoring.enabled=true", rook::upgrade_chart(release, operator_ns, version))),
+        .step(Command::disrupts(format!("{} --set monitoring.enabled=true", rook::upgrade_chart(release, operator_ns, version)))),
         None => Remedy::proved(say!(
             "apply monitoring/rbac.yaml of the operator's release, or switch monitoring off in the CephCluster: it asks for monitoring, and only that file holds the rights for it"
         ))
-        .command(rook::apply_file(rook::MONITORING_RBAC, version, ns, operator_ns)),
+        .step(Command::changes(rook::apply_file(rook::MONITORING_RBAC, version, ns, operator_ns))),
     };
     let off = r#"{"spec":{"monitoring":{"enabled":false}}}"#;
-    remedy.later("or, without monitoring", &format!("kubectl -n {ns} patch cephcluster {name} --type merge -p '{off}'"))
+    remedy.step(
+        Command::changes(format!("kubectl -n {ns} patch cephcluster {name} --type merge -p '{off}'"))
+            .when("or, without monitoring"),
+    )
 }
 
 pub(crate) fn helm_release(operator: &Deployment) -> Option<&String> {
@@ -117,17 +121,22 @@ fn remedy(ns: &str, operator_ns: &str, operator: Option<&Deployment>) -> Remedy 
     let version = operator.and_then(Deployment::image_tag).unwrap_or("<the operator's version>");
     if let Some(release) = operator.and_then(helm_release) {
         let remedy = Remedy::proved(say!("upgrade the chart to {}: the image alone is not enough", version))
-            .command(rook::upgrade_chart(release, operator_ns, version));
+            .step(Command::disrupts(rook::upgrade_chart(release, operator_ns, version)));
         if rook::minor(version).is_none_or(|version| version < (1, 20)) {
             return remedy;
         }
-        return remedy.later("if the release ceph-csi-drivers exists", &ceph_csi::upgrade_drivers(operator_ns)).later(
-            "if it does not, with the driver names that your StorageClasses use",
-            &ceph_csi::install_drivers(operator_ns, version),
-        );
+        return remedy
+            .step(
+                Command::disrupts(ceph_csi::upgrade_drivers(operator_ns))
+                    .when("if the release ceph-csi-drivers exists"),
+            )
+            .step(
+                Command::disrupts(ceph_csi::install_drivers(operator_ns, version))
+                    .when("if it does not, with the driver names that your StorageClasses use"),
+            );
     }
     let remedy = Remedy::proved(say!("apply the CRDs and common resources of {}, the operator's version", version));
-    rook::apply(version, ns, operator_ns).into_iter().fold(remedy, Remedy::command)
+    remedy.steps(rook::apply(version, ns, operator_ns).into_iter().map(Command::changes))
 }
 
 #[cfg(test)]

@@ -12,6 +12,7 @@ use crate::lang::listed;
 use crate::objects::kube::condition;
 use crate::objects::rook::{CephCluster, HealthTimer};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -88,7 +89,7 @@ fn crowded(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Resu
     let remedy = Remedy::proved(say!(
         "delete the surplus CephCluster, the one without daemons of its own: the Secret rook-ceph-mon names the other as its owner. A second cluster needs a namespace of its own"
     ))
-    .command(format!("kubectl -n {ns} get secret rook-ceph-mon -o jsonpath='{{.metadata.ownerReferences}}'"));
+    .step(Command::reads(format!("kubectl -n {ns} get secret rook-ceph-mon -o jsonpath='{{.metadata.ownerReferences}}'")));
     let made = here.iter().map(|it| {
         let one = ObjectRef::of::<CephCluster>(&it.metadata);
         let at = it.metadata.creation_timestamp;
@@ -214,8 +215,8 @@ fn finding(facts: &Facts<'_>, object: &ObjectRef, summary: crate::check::Text) -
     let holds = facts.ceph_status().settled()?.is_ok_and(|status| !status.quorum_names.is_empty());
     let remedy = if holds {
         remedy
-            .command(format!("kubectl -n {ns} rollout restart deploy/{OPERATOR}"))
-            .command(format!("kubectl -n {ns} rollout status deploy/{OPERATOR} --timeout=5m"))
+            .step(Command::disrupts(format!("kubectl -n {ns} rollout restart deploy/{OPERATOR}")))
+            .step(Command::reads(format!("kubectl -n {ns} rollout status deploy/{OPERATOR} --timeout=5m")))
             .auto()
     } else {
         remedy

@@ -125,7 +125,7 @@ fn finding(facts: &Facts<'_>, waiting: Waiting<'_>, means: &Words) -> Finding {
     let remedy = Remedy::proved(say!(
         "restart the operator, which then looks at every resource again. The newest patch release of Rook comes back by itself"
     ))
-    .command(restart(ns))
+    .step(restart(ns))
     .auto();
     let status = Evidence::field(
         &waiting.object,

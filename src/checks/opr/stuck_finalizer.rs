@@ -9,6 +9,7 @@ use crate::facts::{Facts, Gap, Kind, View, kinds};
 use crate::objects::kube::{ConfigMap, DaemonSet, Deployment, Job, Meta, Service};
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 
 /// Finalizers that only the garbage collector of kube-controller-manager takes off.
 const COLLECTED: &[&str] = &["foregroundDeletion", "orphan"];
@@ -47,7 +48,7 @@ pub(super) fn stuck(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<F
             let remedy = Remedy::proved(say!(
                 "find the kind that cannot be listed: a CustomResourceDefinition whose conversion webhook is gone, or an APIService without its Service. One such kind stops the garbage collector for the whole cluster. Removing the finalizer by hand helps only until the next reconcile"
             ))
-            .command("kubectl get apiservices | grep False");
+            .step(Command::reads("kubectl get apiservices | grep False"));
             Finding::warning(object, summary, remedy).evidence(suspects(facts)?)
         }
         None => {
@@ -61,7 +62,7 @@ pub(super) fn stuck(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<F
                 "bring back the controller that owns the finalizer {}: the deletion then goes on. Only if it is gone for good, remove the finalizer by hand",
                 finalizer
             ))
-            .later("if it is gone for good", &format!(r#"kubectl -n {} patch {} {} --type json -p '[{{"op":"remove","path":"/metadata/finalizers/0"}}]'"#, meta.namespace, kind.plural, meta.name));
+            .step(Command::changes(format!(r#"kubectl -n {} patch {} {} --type json -p '[{{"op":"remove","path":"/metadata/finalizers/0"}}]'"#, meta.namespace, kind.plural, meta.name)).when("if it is gone for good"));
             Finding::warning(object, summary, remedy)
         }
     };

@@ -4,6 +4,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::Deployment;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -63,11 +64,12 @@ fn finding(watching: &[&Deployment], ns: &str, copies: i64) -> Option<Finding> {
     ));
     for operator in watching.iter().filter(|operator| replicas(operator) > 1) {
         let home = &operator.metadata.namespace;
-        remedy = remedy.command(format!("kubectl -n {home} scale deploy {OPERATOR} --replicas=1"));
+        remedy = remedy.step(Command::changes(format!("kubectl -n {home} scale deploy {OPERATOR} --replicas=1")));
     }
     // An operator in the cluster's own namespace looks after it whatever is set.
     for home in homes.iter().skip(1).filter(|home| **home != ns) {
-        remedy = remedy.command(format!("kubectl -n {home} set env deploy/{OPERATOR} {OWN_NAMESPACE_ONLY}=true"));
+        remedy = remedy
+            .step(Command::disrupts(format!("kubectl -n {home} set env deploy/{OPERATOR} {OWN_NAMESPACE_ONLY}=true")));
     }
     let evidence = watching.iter().map(|operator| {
         let image = operator.spec.template.spec.containers.first().map_or("", |container| container.image.as_str());

@@ -7,6 +7,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::ceph::pool_users::users;
 use crate::facts::{Facts, Gap, Log, LogLine, Settled};
 use crate::say;
+use crate::shell::Command;
 
 /// The line by which an OSD ended while it coded or decoded.
 pub(super) fn in_coding(log: &Log) -> Option<&LogLine> {
@@ -44,7 +45,7 @@ pub(super) fn explain(facts: &Facts<'_>, ended: Evidence, finding: Finding) -> R
         for (key, other, least) in [("dataChunks", coding, 2), ("codingChunks", data, 1)] {
             if let Some(before) = pool.size.checked_sub(other).filter(|before| *before >= least) {
                 let set = owner.set(ns, &format!("erasureCoded/{key}"), before);
-                remedy = remedy.later(&format!("if it is {key} that was changed"), &set);
+                remedy = remedy.step(Command::changes(set).when(format!("if it is {key} that was changed")));
             }
         }
         let asked = Evidence::field(&object, "erasureCoded", format!("dataChunks {data}, codingChunks {coding}"));

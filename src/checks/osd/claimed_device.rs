@@ -10,6 +10,7 @@ use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, kinds};
 use crate::lang::listed;
 use crate::objects::kube::Claim;
 use crate::say;
+use crate::shell::Command;
 
 /// Where a prepare job finds the device of its claim.
 const MOUNTED: &str = "/mnt/";
@@ -64,8 +65,8 @@ fn finding(cluster: &Cluster, class: &str, driver: &str, group: &[Formatted<'_>]
         "upgrade {} to a release that leaves volumes of volumeMode Block empty, or name another StorageClass in the device set. Then delete these claims, on which there is no OSD, and restart the operator, which makes new ones",
         driver
     ))
-    .later("once the driver is upgraded", &format!("kubectl -n {ns} delete pvc {}", names.join(" ")))
-    .later("after that", &opr::restart(&cluster.operator_ns));
+    .step(Command::destroys(format!("kubectl -n {ns} delete pvc {}", names.join(" "))).when("once the driver is upgraded"))
+    .step(opr::restart(&cluster.operator_ns).when("after that"));
     let mut claims = names.iter().map(|name| ObjectRef::new(kinds::CLAIM, ns, name));
     let finding = Finding::warning(claims.next()?, summary, remedy)
         .also(claims.chain([ObjectRef::new(kinds::STORAGE_CLASS, "", class)]))

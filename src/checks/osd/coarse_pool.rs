@@ -5,7 +5,7 @@ use crate::checks::ceph::ceph_command;
 use crate::facts::Cluster;
 use crate::objects::ceph::Pool;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// Copies of placement groups that each OSD should have of a pool with much data, at the very least.
 const FEW: f64 = 8.0;
@@ -34,8 +34,8 @@ pub(super) fn blamed(cluster: &Cluster, pool: &Pool, finding: Finding) -> Findin
         "let the autoscaler raise pg_num of pool {}: the data then spreads over all OSDs by itself, which takes hours and needs no new disk. If the pool is a CephBlockPool whose parameters set pg_num or pg_autoscale_mode, change them there as well",
         name
     ))
-    .command(ceph_command(cluster, &format!("osd pool set {pool_name} pg_autoscale_mode on")))
-    .command(ceph_command(cluster, &format!("osd pool set {pool_name} bulk true")));
+    .step(Command::disrupts(ceph_command(cluster, &format!("osd pool set {pool_name} pg_autoscale_mode on"))))
+    .step(Command::disrupts(ceph_command(cluster, &format!("osd pool set {pool_name} bulk true"))));
     let told = format!("{name}: pg_num {groups}, size {}, pg_autoscale_mode {}", pool.size, pool.pg_autoscale_mode);
     Finding { summary, remedy, ..finding }
         .at([Place::Pool(name.clone())])

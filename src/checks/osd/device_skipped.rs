@@ -13,7 +13,7 @@ use crate::knowledge::Step;
 use crate::lang::{Listed, clauses, listed};
 use crate::objects::rook::Storage;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -163,8 +163,8 @@ fn finding(cluster: &Cluster, pod: &PodRow, log: &PrepareLog<'_>, severity: Seve
     let is_rejected = asked.iter().any(|device| matches!(device.verdict, Verdict::Rejected(_)));
     let remedy = if is_rejected { Remedy::guided(remedy) } else { Remedy::proved(remedy) };
     let remedy = remedy
-        .command(format!("lsblk -f {}  # on {}", paths.join(" "), pod.node))
-        .command(opr::restart(&cluster.operator_ns));
+        .step(Command::reads(format!("lsblk -f {}", paths.join(" "))).on(&pod.node))
+        .step(opr::restart(&cluster.operator_ns));
     let context = (!unlisted.is_empty())
         .then(|| Evidence::field(&ObjectRef::pod_row(pod, &pod.ns, ""), "not asked for", unlisted.join(", ")));
     let summary = say!("devices of {} are not used: {}", pod.node, reasons);
@@ -208,8 +208,8 @@ fn unnamed(cluster: &Cluster, pod: &PodRow, log: &PrepareLog<'_>) -> Option<Find
         node,
         names
     ))
-    .command(format!("ls -l /dev/disk/by-id; lsblk -f  # on {node}"))
-    .command(edit_cluster(cluster));
+    .step(Command::reads("ls -l /dev/disk/by-id; lsblk -f").on(node))
+    .step(edit_cluster(cluster));
     Some(Finding::warning(ObjectRef::node(node), summary, remedy).at([Place::node(node)]).evidence([line]))
 }
 

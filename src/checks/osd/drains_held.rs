@@ -11,6 +11,7 @@ use crate::lang::listed;
 use crate::objects::ceph::Status;
 use crate::objects::kube::DisruptionBudget;
 use crate::say;
+use crate::shell::Command;
 
 /// A budget that Rook closes for a drain opens again sooner.
 const LONG: SignedDuration = SignedDuration::from_hours(1);
@@ -43,9 +44,9 @@ pub(super) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     );
     let remedy = Remedy { summary: way, fix: FixKind::Guided, ..finding.remedy };
     let cluster = facts.cluster()?;
-    let remedy = remedy.command(ceph_command(cluster, &format!("osd safe-to-destroy {osd}"))).later(
-        "if it is, and the disk is gone",
-        &ceph_command(cluster, &format!("osd purge {osd} --yes-i-really-mean-it")),
+    let remedy = remedy.step(Command::reads(ceph_command(cluster, &format!("osd safe-to-destroy {osd}")))).step(
+        Command::destroys(ceph_command(cluster, &format!("osd purge {osd} --yes-i-really-mean-it")))
+            .when("if it is, and the disk is gone"),
     );
     let told = closed.iter().take(3).map(|budget| {
         Evidence::field(&ObjectRef::of::<DisruptionBudget>(&budget.metadata), "status.disruptionsAllowed", 0)

@@ -66,7 +66,7 @@ fn refused(cluster: &Cluster, object: &CephCluster) -> Option<Finding> {
     let remedy = Remedy::guided(say!(
         "correct connectionDetails and tokenSecretName, or bring the service back; the operator tries again by itself"
     ))
-    .later("if the settings are wrong", &edit_cluster(cluster));
+    .step(edit_cluster(cluster).when("if the settings are wrong"));
     let (object, since) = (ObjectRef::cluster(cluster), failed.last_transition_time);
     let evidence = Evidence::field(&object, "status.conditions[Progressing]", &failed.message).at(since);
     Some(Finding::critical(object, summary, remedy).since(since).evidence([evidence]))

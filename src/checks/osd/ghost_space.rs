@@ -5,6 +5,7 @@ use crate::check::{Evidence, Finding, Remedy, Severity};
 use crate::facts::Cluster;
 use crate::objects::ceph::{OsdDf, OsdUsage};
 use crate::say;
+use crate::shell::Command;
 
 /// Of a disk, more than a DB device adds, which counts as used as a whole.
 const MUCH: f64 = 0.15;
@@ -33,7 +34,10 @@ pub(super) fn finding(cluster: &Cluster, osds: &[&OsdUsage]) -> Option<Finding> 
     let remedy = Remedy::proved(say!(
         "end each of these OSDs by force (kill -9 of its ceph-osd), one by one and each time with all PGs clean: without an orderly end it finds out anew at its start what is free. Upgrade Ceph to 18.2.4 or later, or the next disk that grows has the same fault"
     ));
-    let kill = |id| format!("kill -9 $(pgrep -f 'ceph-osd --foreground --id {id} ')  # on the node of osd.{id}");
+    let kill = |id| {
+        Command::disrupts(format!("kill -9 $(pgrep -f 'ceph-osd --foreground --id {id}  ')"))
+            .on(format!("the node of osd.{id}"))
+    };
     let remedy = one_by_one(remedy, ids().take(SHOWN).map(kill));
     let told = osds.iter().take(4).map(|osd| {
         let [size, used, data] = [osd.kb, osd.kb_used, osd.kb_used_data].map(|kb| kb / KIB_OF_GIB);

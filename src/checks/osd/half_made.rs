@@ -12,6 +12,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, optional};
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 
 const NO_LIMIT: &str = r#""resources":{"prepareosd":{"limits":{"memory":null}}}"#;
@@ -65,7 +66,7 @@ pub(super) fn by_limit(cluster: &Cluster, object: &CephCluster, finding: Finding
         "remove the memory limit of the job (spec.resources.prepareosd of the CephCluster). Then {}",
         remedy.summary
     );
-    remedy.commands.insert(0, patch_cluster(cluster, NO_LIMIT));
+    remedy.edit_steps(|steps| steps.insert(0, Command::changes(patch_cluster(cluster, NO_LIMIT))));
     let set = Evidence::field(&ObjectRef::cluster(cluster), "spec.resources.prepareosd.limits.memory", limit);
     Finding { summary, remedy, ..finding }.evidence([set])
 }
@@ -125,9 +126,9 @@ fn finding(facts: &Facts<'_>, row: &PodRow, begun: &Begun<'_>, was_killed: bool)
             "raise or remove the memory limit of the job (spec.resources.prepareosd of the CephCluster). Then {}",
             remedy.summary
         );
-        remedy = Remedy::proved(steps).command(patch_cluster(cluster, limit));
+        remedy = Remedy::proved(steps).step(Command::changes(patch_cluster(cluster, limit)));
     }
-    let remedy = remedy.later("when the disk is wiped", &opr::restart(&cluster.operator_ns));
+    let remedy = remedy.step(opr::restart(&cluster.operator_ns).when("when the disk is wiped"));
     let detail = osd.map_or_else(|| disk.trim_start_matches("/dev/").to_owned(), |osd| format!("osd.{osd}"));
     Ok(Finding::warning(job_of(row), summary, remedy)
         .detail(detail)

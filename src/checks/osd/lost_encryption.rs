@@ -34,7 +34,7 @@ pub(super) fn explain(facts: &Facts<'_>, id: i64, pod: &Pod, finding: Finding) -
         "set encrypted: true again for {} in spec.storage.storageClassDeviceSets of the CephCluster (or in its Helm values): the operator then writes the Deployment of the OSD anew, and it starts with all its data. Never turn encryption off for OSDs that exist",
         set
     ))
-    .command(edit_cluster(facts.cluster()?));
+    .step(edit_cluster(facts.cluster()?));
     let seen = Evidence::field(&ObjectRef::of::<ReplicaSet>(&before.metadata), "spec.template", format!("had {OPENS}"));
     let gone = Evidence::field(&deployment(ns, id), "spec.template", format!("has no {OPENS}"));
     Ok(Finding { summary, remedy, ..finding }.evidence([seen, gone]))

@@ -7,12 +7,13 @@ use super::{meanwhile, names, restart_osds};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::facts::Cluster;
 use crate::say;
+use crate::shell::Command;
 
 /// Somebody works on the node: its OSDs come back when it may take pods again.
 pub(super) fn while_cordoned(finding: Finding, host: &str) -> Finding {
     let remedy =
         Remedy::guided(say!("when the work on {} is over, uncordon it; the OSDs then come back by themselves", host))
-            .command(format!("kubectl uncordon {host}"));
+            .step(Command::changes(format!("kubectl uncordon {host}")));
     let line = Evidence::field(&ObjectRef::node(host), "spec.unschedulable", "true");
     Finding { remedy, ..finding }.evidence([line])
 }
@@ -61,12 +62,12 @@ pub(super) fn remedy(cluster: &Cluster, osds: &[&Lost<'_>]) -> Remedy {
     if first.pods.is_none() {
         let scale = format!("kubectl -n {} scale deployment rook-ceph-osd-{} --replicas=1", cluster.ns, first.id);
         return Remedy::guided(say!("bring the OSD's Deployment back to one replica"))
-            .later("if no maintenance is going on", &scale);
+            .step(Command::changes(scale).when("if no maintenance is going on"));
     }
     if first.is_unheard() {
         let remedy =
             say!("check the storage network: the OSD runs, but its peers get no answer from it. Then restart the OSD");
-        return Remedy::guided(remedy).command(restart_osds(cluster, [first.id]));
+        return Remedy::guided(remedy).step(restart_osds(cluster, [first.id]));
     }
     let remedy = Remedy::guided(say!("repair what keeps the pod from running; the OSD then joins again by itself"));
     // Where several are down, each may hold the last copy of something.

@@ -8,6 +8,7 @@ use crate::facts::Cluster;
 use crate::facts::tables::PodRow;
 use crate::objects::kube::{ContainerStatus, Pod};
 use crate::say;
+use crate::shell::Command;
 
 /// Ceph takes so much of the container's limit (`osd_memory_target_cgroup_limit_ratio`) for `osd_memory_target` …
 const RATIO: f64 = 0.8;
@@ -48,7 +49,7 @@ pub(super) fn finding(cluster: &Cluster, all: &[Starved<'_>]) -> Option<Finding>
         "raise `spec.resources.osd.limits.memory` of the CephCluster from {} to 4Gi (2Gi at the least); the disks and their data are untouched, and the OSDs start by themselves. Device sets with `resources` of their own have the limit there",
         first.limit
     ))
-    .command(patch_cluster(cluster, r#""resources":{"osd":{"limits":{"memory":"4Gi"},"requests":{"memory":"4Gi"}}}"#));
+    .step(Command::disrupts(patch_cluster(cluster, r#""resources":{"osd":{"limits":{"memory":"4Gi"},"requests":{"memory":"4Gi"}}}"#)));
     let limits = all.iter().take(4).flat_map(|it| {
         let field = Evidence::field(&ObjectRef::pod(it.pod), "container osd: limits.memory", &it.limit);
         [field, Evidence::pod_row(it.row, &cluster.ns)]

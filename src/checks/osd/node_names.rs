@@ -86,8 +86,7 @@ pub(super) fn finding(
     let label = if meant.is_empty() { HOSTNAME.to_owned() } else { format!("{HOSTNAME} ({meant})") };
     let remedy = say!("use the name in the node's label {}, or take out the nodes that are gone", label);
     let object = ObjectRef::cluster(cluster);
-    let finding =
-        Finding::new(severity, object.clone(), summary, Remedy::guided(remedy).command(edit_cluster(cluster)));
+    let finding = Finding::new(severity, object.clone(), summary, Remedy::guided(remedy).step(edit_cluster(cluster)));
     let evidence = unknown.iter().map(|node| Evidence::field(&object, "spec.storage.nodes", node.name));
     Some(finding.detail("nodes").at(unknown.iter().map(|node| Place::node(node.name))).evidence(evidence))
 }

@@ -11,6 +11,7 @@ use crate::facts::{Facts, Gap, Log};
 use crate::lang::listed;
 use crate::objects::kube::Pod;
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 
 /// What a prepare job says before it makes an OSD.
@@ -85,8 +86,8 @@ fn finding(facts: &Facts<'_>, node: &str, osd: &str, partitions: &[&str]) -> Res
         osd,
         disk
     ))
-    .command(format!("kubectl -n {} scale deployment rook-ceph-operator --replicas=0", cluster.operator_ns))
-    .command(format!("lsblk /dev/{disk}  # on {node}"));
+    .step(Command::disrupts(format!("kubectl -n {} scale deployment rook-ceph-operator --replicas=0", cluster.operator_ns)))
+    .step(Command::reads(format!("lsblk /dev/{disk}")).on(node));
     Ok(Finding::critical(ObjectRef::node(node), summary, remedy)
         .denies(State::Selection)
         .detail(disk)

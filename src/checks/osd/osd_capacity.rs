@@ -14,6 +14,7 @@ use crate::lang::clauses;
 use crate::objects::ceph::{Health, HealthCheck, OsdDf};
 use crate::objects::kube::condition;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -109,21 +110,21 @@ fn finding(
         Remedy::guided(say!(
             "add OSDs, or delete data; for that you may raise the full ratio by a few per cent (ceph osd set-full-ratio), but set it back afterwards"
         ))
-        .later("only for as long as deleting takes", &ceph_command(cluster, "osd set-full-ratio 0.97"))
-        .later("when there is room again", &ceph_command(cluster, "osd set-full-ratio 0.95"))
+        .step(Command::changes(ceph_command(cluster, "osd set-full-ratio 0.97")).when("only for as long as deleting takes"))
+        .step(Command::changes(ceph_command(cluster, "osd set-full-ratio 0.95")).when("when there is room again"))
     } else if is_uneven {
         Remedy::guided(say!(
             "let the balancer spread the data, as the fullest OSD is far above the average; else add OSDs"
         ))
-        .command(ceph_command(cluster, "balancer status"))
-        .later("if the balancer is off", &ceph_command(cluster, "balancer on"))
+        .step(Command::reads(ceph_command(cluster, "balancer status")))
+        .step(Command::disrupts(ceph_command(cluster, "balancer on")).when("if the balancer is off"))
     } else {
         Remedy::guided(say!("add OSDs or delete data before the first of them is full"))
     };
     if !cluster.external {
-        remedy = remedy.later("when new disks are in", &opr::restart(&cluster.operator_ns));
+        remedy = remedy.step(opr::restart(&cluster.operator_ns).when("when new disks are in"));
     }
-    let remedy = remedy.later("to find the pools that hold most", &ceph_command(cluster, "df"));
+    let remedy = remedy.step(Command::reads(ceph_command(cluster, "df")).when("to find the pools that hold most"));
     let severity =
         full.map_or(Severity::Info, |full| toned(full, Severity::Critical)).max(worst(codes, Severity::Warning));
     let osds: BTreeSet<i64> = codes.iter().flat_map(|(_, check)| osds_of(check)).collect();

@@ -17,6 +17,7 @@ use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, optional};
 use crate::knowledge::{Failure, Step, Words};
 use crate::objects::kube::{ContainerStatus, Pod};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -173,9 +174,9 @@ fn half_replaced(cluster: &Cluster, id: i64, finding: Finding) -> Finding {
         "purge osd.{} once all PGs are active+clean, delete its Deployment, wipe the new or cleaned disk once more and restart the operator: it then makes a new OSD there",
         id
     ))
-    .later("once all PGs are active+clean", &ceph_command(cluster, &format!("osd purge {id} --yes-i-really-mean-it")))
-    .later("when it is purged", &format!("kubectl -n {ns} delete deployment rook-ceph-osd-{id}"))
-    .later("when the disk is empty", &opr::restart(&cluster.operator_ns));
+    .step(Command::destroys(ceph_command(cluster, &format!("osd purge {id} --yes-i-really-mean-it"))).when("once all PGs are active+clean"))
+    .step(Command::disrupts(format!("kubectl -n {ns} delete deployment rook-ceph-osd-{id}")).when("when it is purged"))
+    .step(opr::restart(&cluster.operator_ns).when("when the disk is empty"));
     let seen = Evidence::ceph("osd tree", format!("osd.{id} destroyed"));
     Finding { summary, remedy, ..finding }.evidence([seen])
 }
@@ -193,9 +194,9 @@ fn cure(cluster: &Cluster, reason: &'static Failure, crashes: &[Crash<'_>]) -> R
             ("node", &crash.row.node),
         ];
         let words = Words::from(words.map(|(name, word)| (name.to_owned(), word.clone())));
-        let mut commands = cure_of(reason, &words).commands;
-        commands.retain(|command| !remedy.commands.contains(command));
-        remedy.commands.extend(commands);
+        let mut steps = cure_of(reason, &words).steps;
+        steps.retain(|step| !remedy.steps.contains(step));
+        remedy = remedy.steps(steps);
     }
     remedy
 }

@@ -7,7 +7,7 @@ use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::objects::ceph::{Health, OsdDump, OsdTree};
 use crate::objects::kube::ConfigMap;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 use crate::state::State;
 
 check! {
@@ -136,7 +136,7 @@ fn whole_cluster(cluster: &Cluster, raised: &[&str], nodes: &[NodeRow]) -> Vec<F
                 (None, 1) => say!("{} is set for the whole cluster", list),
                 (None, _) => say!("{} are set for the whole cluster", list),
             };
-            let mut unset: Vec<String> = set.iter().map(|flag| unset(cluster, flag, known(flag))).collect();
+            let mut unset: Vec<Command> = set.iter().map(|flag| unset(cluster, flag, known(flag))).collect();
             unset.dedup();
             let found = finding(severity, ObjectRef::cluster(cluster), summary, unset)
                 .detail(detail)
@@ -149,17 +149,19 @@ fn whole_cluster(cluster: &Cluster, raised: &[&str], nodes: &[NodeRow]) -> Vec<F
 }
 
 /// `pause` sets two flags and unsets both.
-fn unset(cluster: &Cluster, flag: &str, is_known: bool) -> String {
-    let command =
-        ceph_command(cluster, &format!("osd unset {}", quoted(if PAUSE.contains(&flag) { "pause" } else { flag })));
-    if is_known { command } else { format!("# if it was set by hand: {command}") }
+fn unset(cluster: &Cluster, flag: &str, is_known: bool) -> Command {
+    let command = Command::changes(ceph_command(
+        cluster,
+        &format!("osd unset {}", quoted(if PAUSE.contains(&flag) { "pause" } else { flag })),
+    ));
+    if is_known { command } else { command.when("if it was set by hand") }
 }
 
-fn finding(severity: Severity, object: ObjectRef, summary: Text, commands: Vec<String>) -> Finding {
+fn finding(severity: Severity, object: ObjectRef, summary: Text, commands: Vec<Command>) -> Finding {
     let remedy = Remedy::proved(say!(
         "unset the flags if no maintenance is going on; first check whether an OSD is down, as Ceph copies its data elsewhere without noout"
     ));
-    Finding::new(severity, object, summary, commands.into_iter().fold(remedy, Remedy::command))
+    Finding::new(severity, object, summary, remedy.steps(commands))
 }
 
 /// Whether Rook set the flag itself, for a failure domain that is drained or down.
@@ -173,7 +175,10 @@ fn is_rooks_own(facts: &Facts<'_>, bucket: &str) -> Result<bool, Gap> {
 fn on_bucket(cluster: &Cluster, bucket: &str, flags: &[String], nodes: &[NodeRow], tree: Option<&OsdTree>) -> Finding {
     let node = nodes.iter().find(|node| crush_name(&node.name) == bucket);
     let list = flags.join(", ");
-    let unset = ceph_command(cluster, &format!("osd unset-group {} {}", quoted(&flags.join(",")), quoted(bucket)));
+    let unset = Command::changes(ceph_command(
+        cluster,
+        &format!("osd unset-group {} {}", quoted(&flags.join(",")), quoted(bucket)),
+    ));
     let line = Evidence::ceph("osd dump", format!("crush_node_flags: {bucket} {list}"));
     let kind = tree.and_then(|tree| tree.nodes.iter().find(|node| node.name == bucket)).map(|node| node.kind.as_str());
     let gone = tree.is_some_and(|tree| tree.osds_below(bucket).next().is_none());
@@ -199,7 +204,10 @@ fn on_bucket(cluster: &Cluster, bucket: &str, flags: &[String], nodes: &[NodeRow
 fn on_classes_and_osds(cluster: &Cluster, dump: &OsdDump) -> Vec<Finding> {
     let mut found = Vec::new();
     let mut add = |name: String, list: String, place: Option<Place>| {
-        let unset = ceph_command(cluster, &format!("osd unset-group {} {}", list.replace(", ", ","), quoted(&name)));
+        let unset = Command::changes(ceph_command(
+            cluster,
+            &format!("osd unset-group {} {}", list.replace(", ", ","), quoted(&name)),
+        ));
         let summary = say!("{} is set on {}", list, name);
         let line = Evidence::ceph("osd dump", format!("{name} has flags {list}"));
         let new = finding(Severity::Warning, ObjectRef::cluster(cluster), summary, vec![unset]);

@@ -14,6 +14,7 @@ use crate::lang::listed;
 use crate::objects::ceph::TreeNode;
 use crate::objects::rook::{Device, Storage, StorageNode};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -122,7 +123,7 @@ fn too_few(
     let remedy = Remedy::open(say!(
         "give the prepare jobs every disk that spec.storage names, empty; then restart the operator"
     ))
-    .later("when the devices can be used, so that they are looked at again", &opr::restart(&cluster.operator_ns));
+    .step(opr::restart(&cluster.operator_ns).when("when the devices can be used, so that they are looked at again"));
     let summary = if short.is_empty() {
         say!("{} of {} expected OSDs are there", present, expected)
     } else {
@@ -155,8 +156,8 @@ fn without_deployment(cluster: &Cluster, gone: &[&TreeNode], unlisted: Vec<Place
         Remedy::proved(say!(
             "restart the operator, which makes the Deployment again from the disk; purge an OSD only if its data is safe"
         ))
-        .command(opr::restart(&cluster.operator_ns))
-        .command(ceph_command(cluster, &format!("osd safe-to-destroy {}", first.id)))
+        .step(opr::restart(&cluster.operator_ns))
+        .step(Command::reads(ceph_command(cluster, &format!("osd safe-to-destroy {}", first.id))))
     } else {
         Remedy::advice(say!(
             "purge and wipe nothing: the disks are fine, but ceph-volume raw list does not show them; upgrade Rook to 1.20.4 or later, which checks each disk separately"

@@ -13,7 +13,7 @@ use crate::objects::ceph::{HealthCheck, TreeNode};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
@@ -155,7 +155,7 @@ fn told(cluster: &Cluster, kind: Kind, osds: &[&TreeNode]) -> Option<Finding> {
                 "if its disk is not needed any more and safe-to-destroy agrees, purge it (ceph osd purge {} --yes-i-really-mean-it); else restart the operator, which makes the Deployment again from the disk",
                 first
             ))
-            .later("if its disk is still needed", &restart),
+            .step(restart.when("if its disk is still needed")),
         ),
         Kind::Unmade => (
             Severity::Warning,
@@ -171,7 +171,7 @@ fn told(cluster: &Cluster, kind: Kind, osds: &[&TreeNode]) -> Option<Finding> {
                 "purge it (ceph osd purge {} --yes-i-really-mean-it), as nothing was ever written to it. Then find the disk that was half made: the logs of the prepare jobs call it used, no OSD runs on it, and ceph-volume lists no other OSD on it. Wipe that disk and restart the operator, which makes a new OSD",
                 first
             ))
-            .later("when that disk is empty", &restart),
+            .step(restart.when("when that disk is empty")),
         ),
         Kind::Destroyed => (
             Severity::Info,
@@ -186,7 +186,7 @@ fn told(cluster: &Cluster, kind: Kind, osds: &[&TreeNode]) -> Option<Finding> {
             )),
         ),
     };
-    let remedy = remedy.command(ceph_command(cluster, &format!("osd safe-to-destroy {first}")));
+    let remedy = remedy.step(Command::reads(ceph_command(cluster, &format!("osd safe-to-destroy {first}"))));
     let lines = osds.iter().map(|osd| {
         let weight = if osd.reweight == 0.0 { "out" } else { "in" };
         Evidence::ceph("osd tree", format!("{} {}, {weight}", osd.name, osd.status))
@@ -203,7 +203,9 @@ fn in_crush_alone(cluster: &Cluster, check: &HealthCheck, osds: &BTreeSet<i64>) 
         "take that OSD out of the CRUSH map (ceph osd crush rm), unless its Deployment is to come back"
     ));
     let removals = osds.iter().map(|osd| ceph_command(cluster, &format!("osd crush rm osd.{osd}")));
-    let remedy = removals.fold(remedy, |remedy, remove| remedy.later("unless its Deployment is to come back", &remove));
+    let remedy = removals.fold(remedy, |remedy, remove| {
+        remedy.step(Command::disrupts(remove).when("unless its Deployment is to come back"))
+    });
     of_osds(cluster, toned(check, Severity::Warning), osds.iter().copied(), summary, remedy)
         .detail("OSD_ORPHAN")
         .evidence(quoted_codes(&[("OSD_ORPHAN", check)]))
@@ -216,7 +218,7 @@ fn without_osd(cluster: &Cluster, osds: &BTreeSet<i64>) -> Option<Finding> {
     let remedy = Remedy::proved(say!(
         "if somebody purged the OSD, delete its Deployment, which was left behind, and use the disk again only when all placement groups are active+clean. If nobody did, the monitors may run on an older store: then keep Deployment and disk, which may hold the only copy of some data"
     ))
-    .later("if it was purged", &format!("kubectl -n {ns} delete deployment {}", deployments.join(" ")));
+    .step(Command::disrupts(format!("kubectl -n {ns} delete deployment {}", deployments.join(" "))).when("if it was purged"));
     unknown_to_ceph(cluster, Severity::Warning, osds, summary, remedy)
 }
 
@@ -233,11 +235,8 @@ fn forgotten(cluster: &Cluster, object: &CephCluster, osds: &BTreeSet<i64>) -> O
         "leave the disks and the Deployments of the OSDs as they are. Find out why the store was lost: dataDirHostPath ({}), or the volumes of the monitors, must persist across a reboot, which on an immutable system has to be configured. Then put the old store back if a node or a backup still has it; otherwise rebuild the monitors' store from the OSDs (Ceph's guide \"Recovery using OSDs\": ceph-objectstore-tool, then ceph-monstore-tool)",
         path
     ))
-    .command(format!("df -hT {}  # on the node of each monitor", quoted(path)))
-    .later(
-        "before the store is put back or rebuilt",
-        &format!("kubectl -n {} scale deployment rook-ceph-operator --replicas=0", cluster.operator_ns),
-    );
+    .step(Command::reads(format!("df -hT {}", quoted(path))).on("the node of each monitor"))
+    .step(Command::disrupts(format!("kubectl -n {} scale deployment rook-ceph-operator --replicas=0", cluster.operator_ns)).when("before the store is put back or rebuilt"));
     unknown_to_ceph(cluster, Severity::Critical, osds, summary, remedy)
 }
 

@@ -11,6 +11,7 @@ use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
 use crate::objects::rook::{CephCluster, Storage};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -146,7 +147,7 @@ fn finding(
     // That there is no such class needs no further words.
     let remedy = Remedy { is_proved: class.is_none(), ..Remedy::guided(remedy) };
     let remedy = match other_class(cluster, set, name).filter(|_| class.is_none()) {
-        Some(patch) => remedy.later("to use a class that exists", &patch),
+        Some(patch) => remedy.step(Command::changes(patch).when("to use a class that exists")),
         None => remedy,
     };
     let volumes = objects.iter().map(|object| Place::Volume(format!("{}/{}", object.namespace, object.name)));

@@ -6,6 +6,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severi
 use crate::checks::ceph::{ceph_command, patch_cluster, raised};
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -78,7 +79,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     ));
     let hosts: BTreeSet<&str> =
         osds.iter().filter_map(|osd| nodes.get(osd).copied()).filter(|_| node.is_none()).chain(node).collect();
-    let remedy = hosts.iter().take(4).fold(remedy, |remedy, host| remedy.command(format!("ip -s link  # on {host}")));
+    let remedy = hosts.iter().take(4).fold(remedy, |remedy, host| remedy.step(Command::reads("ip -s link").on(*host)));
     let remedy = if roles.contains(&"cluster") { without_cluster_network(facts, remedy)? } else { remedy };
     let finding = Finding::new(severity, ObjectRef::cluster(facts.cluster()?), summary, remedy)
         .at(osds.iter().map(|id| Place::daemon("osd", id)))
@@ -105,8 +106,8 @@ fn without_cluster_network(facts: &Facts<'_>, remedy: Remedy) -> Result<Remedy, 
     let remove = format!("{remove} && {}", ceph_command(cluster, "config rm global cluster_network"));
     let restart = format!("kubectl -n {} rollout restart deployment rook-ceph-osd-<id>", cluster.ns);
     Ok(Remedy { summary, ..remedy }
-        .later("to do without the cluster network", &remove)
-        .later("then with the id of each OSD, one by one and with all PGs clean", &restart))
+        .step(Command::disrupts(remove).when("to do without the cluster network"))
+        .step(Command::disrupts(restart).when("then with the id of each OSD, one by one and with all PGs clean")))
 }
 
 fn pair(text: &str) -> Option<Pair<'_>> {

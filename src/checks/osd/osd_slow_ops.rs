@@ -12,6 +12,7 @@ use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both, known};
 use crate::objects::ceph::{Health, HealthCheck};
 use crate::products::ceph::SLOW_DISK;
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 
 check! {
@@ -181,8 +182,8 @@ fn hung(cluster: &Cluster, finding: Finding, oldest: SignedDuration, osd: i64) -
         "Mark these OSDs down one by one, each time with all PGs clean: each is up again in seconds and restarts its requests, while the other copies serve. If requests hang again: {}",
         finding.remedy.summary
     ))
-    .command(ceph_command(cluster, &format!("osd down {osd}")));
-    let remedy = finding.remedy.commands.iter().cloned().fold(remedy, Remedy::command);
+    .step(Command::disrupts(ceph_command(cluster, &format!("osd down {osd}"))));
+    let remedy = remedy.steps(finding.remedy.steps.clone());
     Finding { summary, remedy, ..finding }
 }
 
@@ -191,9 +192,9 @@ fn over(finding: Finding) -> Finding {
     let remedy = Remedy::advice(say!(
         "do nothing if it happened once (a deep scrub, a snapshot being trimmed): the alert clears by itself 24 hours after the last slow operation; if it returns often, check the disk"
     ));
-    let commands = finding.remedy.commands.iter().filter(|command| !command.starts_with('#')).cloned().collect();
+    let remedy = remedy.steps(finding.remedy.steps.iter().filter(|step| step.precondition.is_none()).cloned());
     let summary = say!("{}; their logs tell of none in the last hour", finding.summary);
-    Finding { severity: Severity::Info, summary, remedy: Remedy { commands, ..remedy }, ..finding }
+    Finding { severity: Severity::Info, summary, remedy, ..finding }
 }
 
 fn monitors(check: &HealthCheck) -> impl Iterator<Item = &str> {
@@ -246,7 +247,7 @@ fn finding(
             cluster.ns
         )
     });
-    let remedy = blocked.into_iter().fold(remedy.command(ceph_command(cluster, "osd perf")), Remedy::command);
+    let remedy = remedy.step(Command::reads(ceph_command(cluster, "osd perf"))).steps(blocked.map(Command::reads));
     let slow = if let Suspect::Disks(osds) = suspect { osds.clone() } else { BTreeSet::new() };
     let node = if let Suspect::Node(node) = suspect { Some(Place::node(*node)) } else { None };
     Finding::new(worst(raised, Severity::Warning), object, summary, remedy)
@@ -264,8 +265,11 @@ fn in_osds(cluster: &Cluster, suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, no
         let reads = ceph_command(cluster, &format!("osd primary-affinity osd.{osd} 0"));
         let out = ceph_command(cluster, &format!("osd out osd.{osd}"));
         remedy
-            .later("while this disk is slow, so that other copies are read (1 takes it back)", &reads)
-            .later("if it is failing, and the others have room for its data", &out)
+            .step(
+                Command::changes(reads)
+                    .when("while this disk is slow, so that other copies are read (1 takes it back)"),
+            )
+            .step(Command::disrupts(out).when("if it is failing, and the others have room for its data"))
     };
     match suspect {
         Suspect::Disks(slow) => {
@@ -289,7 +293,7 @@ fn in_osds(cluster: &Cluster, suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, no
             Remedy::proved(say!(
                 "take the flag nodown away (ceph osd unset nodown); the OSD that hangs then shows as down"
             ))
-            .command(ceph_command(cluster, "osd unset nodown")),
+            .step(Command::changes(ceph_command(cluster, "osd unset nodown"))),
         ),
         _ => (
             say!("requests wait in {}, which points to the network or to one hung OSD", osds),
@@ -305,7 +309,7 @@ fn in_monitors(cluster: &Cluster, mons: &BTreeSet<&str>) -> (Text, Remedy) {
         Remedy::proved(say!("check the monitor's disk and node; a restart of its pod drops requests that hang"));
     let remedy = mons.iter().filter(|_| !cluster.external).fold(remedy, |remedy, mon| {
         let restart = format!("kubectl -n {} rollout restart deployment rook-ceph-mon-{mon}", cluster.ns);
-        remedy.later("if the requests stay, and only while all monitors are in quorum", &restart)
+        remedy.step(Command::disrupts(restart).when("if the requests stay, and only while all monitors are in quorum"))
     });
     let who = named("mon", mons).unwrap_or(say!("daemons that Ceph does not name"));
     (say!("requests wait in {}", who), remedy)
@@ -315,7 +319,9 @@ fn in_servers(cluster: &Cluster, mds: &BTreeSet<&str>) -> (Text, Remedy) {
     let out = ceph_command(cluster, "osd out <id>");
     let remedy =
         Remedy::proved(say!("look for a slow disk among the OSDs of the metadata pool, and at the network to them"))
-            .later("if the disk of one OSD is failing, and the others have room for its data", &out);
+            .step(
+                Command::disrupts(out).when("if the disk of one OSD is failing, and the others have room for its data"),
+            );
     let who = named("mds", mds).unwrap_or(say!("an MDS"));
     (say!("{} waits for OSDs that are slow to take its metadata", who), remedy)
 }

@@ -9,6 +9,7 @@ use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::lang::listed;
 use crate::objects::ceph::HealthCheck;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -113,7 +114,7 @@ fn odd_kernel(facts: &Facts<'_>, node: &str, with_osds: &BTreeSet<&str>) -> Resu
 
 fn remedy(cluster: &Cluster, osds: &[i64], nodes: &BTreeSet<&str>, odd: Option<&Odd>) -> Remedy {
     let restart = |remedy: Remedy| match osds {
-        [osd] => remedy.command(restart_osds(cluster, [*osd])),
+        [osd] => remedy.step(restart_osds(cluster, [*osd])),
         _ => remedy,
     };
     let names: Text = say!("{}", listed(nodes.iter().copied()));
@@ -127,7 +128,7 @@ fn remedy(cluster: &Cluster, osds: &[i64], nodes: &BTreeSet<&str>, odd: Option<&
         None if nodes.len() > 1 => nodes.iter().fold(Remedy::proved(say!(
             "repair the network between {}: check interface, cable, switch port, routes, MTU and firewall of each; restart no OSD and mark none lost. The placement groups become active by themselves",
             names
-        )), |remedy, node| remedy.command(format!("ip -s link  # on {node}: state, MTU, errors and drops"))),
+        )), |remedy, node| remedy.step(Command::reads("ip -s link").on(*node).note("state, MTU, errors and drops"))),
         None => restart(Remedy::proved(say!(
             "repair the network of {}: check its interface, cable, switch port, routes, MTU and firewall; if they are well, restart the OSD once",
             names

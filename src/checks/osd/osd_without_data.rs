@@ -85,7 +85,7 @@ fn of_other_class(cluster: &Cluster, osds: &[&OsdUsage], classes: &BTreeSet<&str
         *wanted
     ));
     let remedy = osds.iter().fold(remedy, |remedy, osd| {
-        remedy.later(&format!("if the disk of osd.{} is as fast", osd.id), &set_class(cluster, osd.id, wanted))
+        remedy.step(set_class(cluster, osd.id, wanted).when(format!("if the disk of osd.{} is as fast", osd.id)))
     });
     // Several disks of a new class were put in together, and their pool may come next.
     let severity = if osds.len() < SEVERAL { Severity::Warning } else { Severity::Info };
@@ -99,7 +99,7 @@ fn without_weight(cluster: &Cluster, osds: &[&OsdUsage]) -> Option<Finding> {
         "ask whether somebody is emptying it on purpose. If not, give it the weight of its size in TiB; Ceph then moves data to it by itself"
     ));
     let weights = osds.iter().map(|osd| wrong_weight::reweight(cluster, osd));
-    let remedy = weights.fold(remedy, |remedy, reweight| remedy.later("if nobody is emptying it", &reweight));
+    let remedy = remedy.steps(weights.map(|reweight| reweight.when("if nobody is emptying it")));
     Some(finding(cluster, osds, summary, remedy))
 }
 

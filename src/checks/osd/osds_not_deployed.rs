@@ -55,7 +55,7 @@ fn nothing_made(cluster: &Cluster, jobs: usize) -> Finding {
     let summary = say!("the cluster has no OSD: its nodes were searched for disks, and none was made into an OSD");
     let remedy =
         Remedy::guided(say!("give the nodes empty disks that spec.storage selects, then restart the operator"))
-            .later("when the nodes have such disks", &opr::restart(&cluster.operator_ns));
+            .step(opr::restart(&cluster.operator_ns).when("when the nodes have such disks"));
     let excerpt = format!("{jobs} completed, no Deployment rook-ceph-osd");
     let ended = Evidence { from: "Jobs rook-ceph-osd-prepare".to_owned(), field: String::new(), at: None, excerpt };
     Finding::critical(ObjectRef::cluster(cluster), summary, remedy).evidence([ended])
@@ -69,8 +69,7 @@ fn not_begun(cluster: &Cluster, CephCluster { status, .. }: &CephCluster) -> Fin
     let (summary, remedy) = if status.phase == "Ready" {
         (
             say!("the cluster is Ready and has no OSD: spec.storage selects no node or no device"),
-            Remedy::advice(say!("name nodes and devices, or device sets, in spec.storage"))
-                .command(edit_cluster(cluster)),
+            Remedy::advice(say!("name nodes and devices, or device sets, in spec.storage")).step(edit_cluster(cluster)),
         )
     } else {
         (

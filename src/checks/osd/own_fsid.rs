@@ -10,6 +10,7 @@ use crate::checks::opr;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, LogLine, Settled};
 use crate::say;
+use crate::shell::Command;
 
 /// The Secret that the operator and the prepare jobs have the fsid from.
 const SECRET: &str = "rook-ceph-mon";
@@ -90,8 +91,8 @@ fn remedy(facts: &Facts<'_>, own: &str) -> Result<Remedy, Gap> {
         "leave the disks as they are: their data is whole. Write the fsid of Ceph into the Secret {}, then restart the operator, which makes what is missing from the disks",
         SECRET
     ))
-    .command(format!("kubectl -n {ns} patch secret {SECRET} --type merge -p '{patch}'"))
-    .command(opr::restart(&cluster.operator_ns)))
+    .step(Command::changes(format!("kubectl -n {ns} patch secret {SECRET} --type merge -p '{patch}'")))
+    .step(opr::restart(&cluster.operator_ns)))
 }
 
 /// Whether the prepare jobs take the OSDs of this cluster for those of another.

@@ -8,6 +8,7 @@ use crate::checks::opr;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, kinds};
 use crate::objects::rook::Storage;
+use crate::shell::Command;
 
 /// The pods of jobs that ended well and should have made more OSDs than there are.
 pub(super) fn short<'r>(
@@ -84,7 +85,9 @@ pub(super) fn job_of(pod: &PodRow) -> ObjectRef {
 
 /// Adds the commands that have a job made anew.
 pub(super) fn once_more(remedy: Remedy, cluster: &Cluster, job: &str) -> Remedy {
-    remedy.command(format!("kubectl -n {} delete job {job}", cluster.ns)).command(opr::restart(&cluster.operator_ns))
+    remedy
+        .step(Command::changes(format!("kubectl -n {} delete job {job}", cluster.ns)))
+        .step(opr::restart(&cluster.operator_ns))
 }
 
 /// Jobs are named after their node; a long name is hashed, and the pod then still runs there.

@@ -75,7 +75,7 @@ fn ignored_nodes(cluster: &Cluster, storage: &Storage) -> Option<Finding> {
     let object = ObjectRef::cluster(cluster);
     let summary = say!("spec.storage.nodes is ignored, as useAllNodes is true: {}", names);
     let remedy = Remedy::proved(say!("set useAllNodes to false, so that the list counts; or take the list out, and choose the disks of all nodes with deviceFilter or devicePathFilter"))
-        .command(edit_cluster(cluster));
+        .step(edit_cluster(cluster));
     let evidence = Evidence::field(&object, "spec.storage", format!("useAllNodes: true, nodes: {names}"));
     Some(Finding::new(severity, object, summary, remedy).detail("useAllNodes").evidence([evidence]))
 }
@@ -90,7 +90,7 @@ fn nothing_selected(cluster: &Cluster, is_young: bool) -> Finding {
     let severity = if is_young { Severity::Warning } else { Severity::Critical };
     let summary = say!("spec.storage selects nothing: no nodes, no device sets, and useAllNodes is false");
     let remedy =
-        Remedy::guided(say!("name nodes and devices, or device sets, in spec.storage")).command(edit_cluster(cluster));
+        Remedy::guided(say!("name nodes and devices, or device sets, in spec.storage")).step(edit_cluster(cluster));
     let evidence = Evidence::field(&object, "spec.storage", "useAllNodes: false, no nodes, no storageClassDeviceSets");
     Finding::new(severity, object, summary, remedy).detail("nothing").evidence([evidence])
 }
@@ -136,7 +136,7 @@ fn on_node(
             "correct the list or filter in spec.storage, or take the node out; the operator then runs the job again"
         )),
     }
-    .command(edit_cluster(cluster));
+    .step(edit_cluster(cluster));
     let severity = if wanted { Severity::Warning } else { Severity::Info };
     let asked = Evidence::field(&ObjectRef::cluster(cluster), "spec.storage", selection(storage, pod).english());
     let finding = Finding::new(severity, ObjectRef::node(&pod.node), summary, remedy).at([Place::node(&pod.node)]);

@@ -17,7 +17,7 @@ use crate::lang::listed;
 use crate::objects::ceph::host;
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// OSDs whose logs are read: each asks many others.
 const READ: usize = 3;
@@ -66,8 +66,8 @@ fn bound_to_ipv4(cluster: &Cluster, silent: &[i64], finding: Finding) -> Finding
     let remedy = Remedy::proved(say!(
         "set network.ipFamily of the CephCluster to IPv6; Rook before 1.5 needs ms_bind_ipv4 = false and ms_bind_ipv6 = true in the ConfigMap rook-config-override instead. Then restart the OSDs"
     ))
-    .command(patch_cluster(cluster, r#""network":{"ipFamily":"IPv6"}"#))
-    .later("when the operator has taken it up", &restart_osds(cluster, silent.iter().copied()));
+    .step(Command::disrupts(patch_cluster(cluster, r#""network":{"ipFamily":"IPv6"}"#)))
+    .step(restart_osds(cluster, silent.iter().copied()).when("when the operator has taken it up"));
     Finding { summary, remedy, ..finding }
 }
 
@@ -107,9 +107,10 @@ fn unreached(
             "let the network below {} carry frames with the pods' own MAC addresses. For a virtual machine allow promiscuous mode and forged transmits (vSphere) or MAC spoofing (Hyper-V), or switch port security off (OpenStack); on a switch check the VLAN of the port and its limit of MAC addresses. Where that is not allowed, use ipvlan. If small packets pass, compare the MTU. Then restart these OSDs",
             nodes()
         ));
-        let remedy =
-            here.iter().fold(remedy, |remedy, node| remedy.command(format!("ip -s link show{master}  # on {node}")));
-        let remedy = remedy.later("when the frames pass", &restart);
+        let remedy = here
+            .iter()
+            .fold(remedy, |remedy, node| remedy.step(Command::reads(format!("ip -s link show{master}")).on(*node)));
+        let remedy = remedy.step(restart.when("when the frames pass"));
         return Ok(Finding { summary, remedy, ..finding }.evidence(evidence));
     }
     let remedy = Remedy::proved(say!(
@@ -117,10 +118,10 @@ fn unreached(
         nodes()
     ));
     let remedy = here.iter().fold(remedy, |remedy, node| {
-        let open = format!("firewall-cmd --permanent --add-service=ceph && firewall-cmd --reload  # on {node}");
-        remedy.later("if the node runs firewalld", &open)
+        let open = Command::changes("firewall-cmd --permanent --add-service=ceph && firewall-cmd --reload").on(*node);
+        remedy.step(open.when("if the node runs firewalld"))
     });
-    Ok(Finding { summary, remedy: remedy.command(restart), ..finding }.evidence(evidence))
+    Ok(Finding { summary, remedy: remedy.step(restart), ..finding }.evidence(evidence))
 }
 
 /// What the first of them says itself of not being heard.

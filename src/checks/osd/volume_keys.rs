@@ -10,6 +10,7 @@ use crate::facts::tables::VolumeRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, kinds, known};
 use crate::objects::kube::{Claim, Event, Pod};
 use crate::say;
+use crate::shell::Command;
 
 /// Provisioner and kubelet try again every few minutes; an older event says nothing of now.
 const CURRENT: SignedDuration = SignedDuration::from_mins(15);
@@ -59,7 +60,7 @@ fn finding(cluster: &Cluster, events: &[&Event], rows: &[VolumeRow]) -> Option<F
         claims.iter().take(4).cloned().collect::<Vec<_>>().join(", ")
     );
     let remedy = Remedy::guided(say!("bring the service back, or correct its entry (encryptionKMSID of the StorageClass, ConfigMap rook-ceph-csi-kms-config); CSI tries again by itself"))
-        .later("if the entry is wrong", &format!("kubectl -n {} edit configmap rook-ceph-csi-kms-config", cluster.operator_ns));
+        .step(Command::changes(format!("kubectl -n {} edit configmap rook-ceph-csi-kms-config", cluster.operator_ns)).when("if the entry is wrong"));
     Some(
         Finding::critical(ObjectRef::new(kind, &about.namespace, &about.name), summary, remedy)
             .at(claims.into_iter().map(Place::Volume))

@@ -13,6 +13,7 @@ use crate::facts::{Facts, Gap, Settled};
 use crate::lang::listed;
 use crate::objects::ceph::OsdDump;
 use crate::say;
+use crate::shell::Command;
 
 /// An OSD with the address that it is known by, and that of its node.
 struct Misled {
@@ -84,14 +85,14 @@ pub(super) fn explain(
             "tell Ceph the network of the nodes ({}, if that is its range) in network.addressRanges.public of the CephCluster, then restart these OSDs: they take their address from it",
             range
         ))
-        .command(patch_cluster(cluster, &format!(r#""network":{{"addressRanges":{{"public":["{range}"]}}}}"#))),
+        .step(Command::disrupts(patch_cluster(cluster, &format!(r#""network":{{"addressRanges":{{"public":["{range}"]}}}}"#)))),
         None => Remedy::proved(say!(
             "tell Ceph the network of the nodes in network.addressRanges.public of the CephCluster, then restart these OSDs: they take their address from it"
         ))
-        .command(edit_cluster(cluster)),
+        .step(edit_cluster(cluster)),
     };
     let remedy =
-        remedy.later("when the operator has taken it up", &restart_osds(cluster, misled.iter().map(|it| it.osd)));
+        remedy.step(restart_osds(cluster, misled.iter().map(|it| it.osd)).when("when the operator has taken it up"));
     let seen = misled
         .iter()
         .map(|it| Evidence::ceph("osd dump", format!("osd.{} at {}, its node has {}", it.osd, it.known_as, it.node)));

@@ -6,6 +6,7 @@ use crate::facts::Cluster;
 use crate::lang::listed;
 use crate::objects::ceph::{OsdDf, OsdUsage};
 use crate::say;
+use crate::shell::Command;
 
 /// A weight of 1 stands for 1 TiB, in KiB.
 const TIB: f64 = 1_073_741_824.0;
@@ -28,8 +29,8 @@ pub(super) fn find(usage: &OsdDf) -> Vec<&OsdUsage> {
 }
 
 /// The command that gives an OSD the weight of its size.
-pub(super) fn reweight(cluster: &Cluster, osd: &OsdUsage) -> String {
-    ceph_command(cluster, &format!("osd crush reweight osd.{} {:.5}", osd.id, osd.kb / TIB))
+pub(super) fn reweight(cluster: &Cluster, osd: &OsdUsage) -> Command {
+    Command::disrupts(ceph_command(cluster, &format!("osd crush reweight osd.{} {:.5}", osd.id, osd.kb / TIB)))
 }
 
 pub(super) fn blamed(cluster: &Cluster, osds: &[&OsdUsage], finding: Finding) -> Finding {
@@ -43,7 +44,7 @@ pub(super) fn blamed(cluster: &Cluster, osds: &[&OsdUsage], finding: Finding) ->
     let remedy = Remedy::proved(say!(
         "give these OSDs the weight of their size: Ceph then moves data by itself, which takes hours and needs no new disk. Do it one by one if clients must not notice"
     ));
-    let remedy = osds.iter().take(SHOWN).map(|osd| reweight(cluster, osd)).fold(remedy, Remedy::command);
+    let remedy = remedy.steps(osds.iter().take(SHOWN).map(|osd| reweight(cluster, osd)));
     let told = osds
         .iter()
         .take(SHOWN)

@@ -10,6 +10,7 @@ use crate::facts::{Facts, Gap, both};
 use crate::objects::kube_ovn::Subnet;
 use crate::objects::multus::NetworkAttachment;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -72,7 +73,7 @@ fn finding(attachment: &NetworkAttachment, provider: &str, free: &[&Subnet]) -> 
         );
         let make = super::new_subnet(&attachment.metadata.name, serde_json::json!({"provider": provider}));
         let remedy = Remedy::proved(say!("Make a Subnet for this network, with {} as its spec.provider", provider));
-        let finding = Finding::warning(object, summary, remedy.later("with the range of this network", &make));
+        let finding = Finding::warning(object, summary, remedy.step(make.when("with the range of this network")));
         return finding.evidence([config]).evidence(free.iter().take(4).map(|subnet| provider_of(subnet)));
     };
     let name = &subnet.metadata.name;
@@ -89,7 +90,7 @@ fn finding(attachment: &NetworkAttachment, provider: &str, free: &[&Subnet]) -> 
         name,
         provider
     ))
-    .command(format!("kubectl patch subnets.kubeovn.io {name} --type merge -p {patch}"));
+    .step(Command::changes(format!("kubectl patch subnets.kubeovn.io {name} --type merge -p {patch}")));
     Finding::warning(object, summary, remedy).evidence([config, provider_of(subnet)])
 }
 

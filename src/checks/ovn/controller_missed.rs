@@ -11,6 +11,7 @@ use crate::checks::net::sandbox::{Failure, Failures, failures};
 use crate::facts::{Facts, Gap, Log, LogLine, Settled, kinds};
 use crate::lang::listed;
 use crate::objects::kube::{Meta, Pod};
+use crate::shell::Command;
 use crate::{plural, say};
 
 /// What the controller logs when the northbound database refuses a change.
@@ -77,7 +78,7 @@ fn refused(facts: &Facts<'_>, leader: &Pod, log: &Log, hung: &[&Failure<'_>]) ->
         "delete the kube-ovn-controller pod that leads: another replica takes over, and {}. Running pods keep their addresses, and those that wait start by themselves",
         why
     ))
-    .command(format!("kubectl -n {ns} delete pod {name}"));
+    .step(Command::disrupts(format!("kubectl -n {ns} delete pod {name}")));
     let first = all.first().and_then(|line| line.at);
     let since = all.first().map(|line| Evidence::log(ns, name, CONTROLLER, line));
     let finding = Finding::critical(ObjectRef::pod(leader), summary, remedy)
@@ -120,7 +121,7 @@ fn missed(leader: &Pod, log: &Log, before: Option<&Log>, hung: &[&Failure<'_>]) 
     let remedy = Remedy::proved(say!(
         "delete these pods, so that they are recreated while the controller leads: it then gives them an address at once. If new pods stay without one, too, restart kube-ovn-controller"
     ));
-    let remedy = pods.iter().take(8).map(|pod| delete_command(pod)).fold(remedy, Remedy::command);
+    let remedy = remedy.steps(pods.iter().take(8).map(|pod| delete_command(pod)));
     let born = pods.iter().take(4);
     let born =
         born.filter_map(|pod| Some(Evidence::field(&ObjectRef::pod(pod), "metadata.creationTimestamp", made(pod)?)));
@@ -140,10 +141,10 @@ fn full_name(meta: &Meta) -> String {
 }
 
 /// A pod without an owner does not come back by itself.
-fn delete_command(pod: &Pod) -> String {
+fn delete_command(pod: &Pod) -> Command {
     let Meta { namespace, name, .. } = &pod.metadata;
-    match pod.metadata.controller() {
+    Command::disrupts(match pod.metadata.controller() {
         Some(_) => format!("kubectl -n {namespace} delete pod {name}"),
         None => format!("kubectl -n {namespace} get pod {name} -o yaml | kubectl replace --force -f -"),
-    }
+    })
 }

@@ -85,8 +85,8 @@ fn not_ready(pod: &Pod, names_ovs: bool) -> Finding {
         Some(status) => more_memory(pod, &status.name),
         None if fails_anew(pod) => by_its_owner(pod),
         None if names_ovs => Remedy::guided(say!("repair ovs-ovn on {} first: this pod's log names OVS or the gateway. Delete this pod only if it does not recover after that", node))
-            .command(delete(pod)),
-        None => Remedy::open(say!("delete the kube-ovn-cni pod of {}", node)).command(delete(pod)).auto(),
+            .step(delete(pod)),
+        None => Remedy::open(say!("delete the kube-ovn-cni pod of {}", node)).step(delete(pod)).auto(),
     };
     let summary = say!("kube-ovn-cni on {} {}: no pod of that node gets a network", node, how(pod));
     agent::finding(Severity::Critical, pod, summary, remedy)

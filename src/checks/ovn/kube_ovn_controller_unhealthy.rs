@@ -12,6 +12,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, kinds};
 use crate::objects::kube::{Deployment, Lease, Pod};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -81,7 +82,7 @@ fn absent(facts: &Facts<'_>, ns: &str) -> Result<Answered, Gap> {
     let replicas = deployment.spec.replicas.unwrap_or(1);
     let remedy = match replicas {
         0 => Remedy::proved(say!("find out who scaled it down, and give it its replicas back"))
-            .later("unless somebody works on the databases of OVN", &scale_up(ns, CONTROLLER)),
+            .step(scale_up(ns, CONTROLLER).when("unless somebody works on the databases of OVN")),
         _ => Remedy::advice(say!("repair what keeps its Deployment from making pods: it is not scaled down")),
     };
     let evidence = Evidence::field(&object, "spec.replicas", format!("{replicas}, and no pod with app={CONTROLLER}"));
@@ -101,12 +102,12 @@ fn finding(pod: &Pod, served: bool) -> Finding {
         Remedy::proved(say!(
             "give kube-ovn-controller more memory; its pods are then replaced, which interrupts no pod that runs"
         ))
-        .command(set_memory(pod, "deployment", CONTROLLER, CONTROLLER))
-        .command(format!("kubectl -n {ns} rollout status deployment {CONTROLLER} --timeout=10m"))
+        .step(set_memory(pod, "deployment", CONTROLLER, CONTROLLER))
+        .step(Command::reads(format!("kubectl -n {ns} rollout status deployment {CONTROLLER} --timeout=10m")))
     } else if fails_anew(pod) {
         by_its_owner(pod)
     } else {
-        Remedy::open(say!("delete the pod, if ovn-central has its leaders (OVN001)")).command(delete(pod)).auto()
+        Remedy::open(say!("delete the pod, if ovn-central has its leaders (OVN001)")).step(delete(pod)).auto()
     };
     agent::finding(severity, pod, summary, remedy)
 }
@@ -131,10 +132,10 @@ fn leaderless(facts: &Facts<'_>, ns: &str, rows: &[PodRow]) -> Result<Option<Fin
     let restart = format!("kubectl -n {ns} rollout restart deployment {CONTROLLER}");
     let remedy = match holder {
         Some(row) => remedy
-            .command(format!("kubectl -n {ns} delete pod {}", row.name))
-            .later("if nobody leads then", &restart)
+            .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", row.name)))
+            .step(Command::disrupts(restart).when("if nobody leads then"))
             .auto(),
-        None => remedy.command(restart),
+        None => remedy.step(Command::disrupts(restart)),
     };
     let summary = say!("kube-ovn-controller is Ready but has no leader: new pods get no address");
     let held = Evidence::field(&object, "spec.renewTime", format!("{renewed}, held by {}", lease.spec.holder_identity));

@@ -9,6 +9,7 @@ use crate::facts::{Facts, Gap, Log, Settled, kinds};
 use crate::objects::kube::Pod;
 use crate::objects::kube_ovn::Subnet;
 use crate::say;
+use crate::shell::Command;
 
 /// How the controller says that a Subnet has nothing left for a pod.
 const NONE_LEFT: &str = "NoAvailableAddress";
@@ -45,7 +46,7 @@ pub(super) fn miscounted(
     let remedy = Remedy::proved(say!(
         "restart kube-ovn-controller: it counts the addresses again when it starts, and pods that wait then get theirs. Running pods keep their network"
     ))
-    .command(format!("kubectl -n {ns} rollout restart deployment {CONTROLLER}"));
+    .step(Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {CONTROLLER}")));
     let object = ObjectRef::of::<Subnet>(&subnet.metadata);
     let counts = format!("v4availableIPs {free}, v4usingIPs {}", subnet.status.v4_using);
     let finding = Finding::critical(ObjectRef::new(kinds::DEPLOYMENT, ns, CONTROLLER), summary, remedy)

@@ -6,6 +6,7 @@ use crate::facts::{Facts, Gap};
 use crate::lang::{Words, listed};
 use crate::objects::kube::{Deployment, Pod};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -89,14 +90,14 @@ fn finding(ns: &str, faults: &[(Text, Text)], pods: &[Pod]) -> Finding {
             };
             let status = "ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound";
             remedy
-                .command(format!("kubectl -n {ns} exec {} -- {status}", pod.metadata.name))
-                .later(when, &format!("kubectl -n {ns} delete pod {name}"))
-                .later(
-                    "only if no quorum forms again, with /etc/origin/ovn of every member saved",
-                    "kubectl ko nb restore",
+                .step(Command::reads(format!("kubectl -n {ns} exec {} -- {status}", pod.metadata.name)))
+                .step(Command::disrupts(format!("kubectl -n {ns} delete pod {name}")).when(when))
+                .step(
+                    Command::destroys("kubectl ko nb restore")
+                        .when("only if no quorum forms again, with /etc/origin/ovn of every member saved"),
                 )
         }
-        None => remedy.later("if it was scaled down", &scale_up(ns, "ovn-central")),
+        None => remedy.step(scale_up(ns, "ovn-central").when("if it was scaled down")),
     };
     let unready = down.iter().map(|pod| Evidence::field(&ObjectRef::pod(pod), "status.conditions[Ready]", "not True"));
     Finding::critical(object.clone(), say!("ovn-central has {}", what), remedy)

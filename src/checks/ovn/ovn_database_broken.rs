@@ -197,9 +197,9 @@ fn ports(
     ));
     for (at, (_, pod)) in lost.iter().take(5).enumerate() {
         remedy = if at == 0 {
-            remedy.command(delete(pod))
+            remedy.step(delete(pod))
         } else {
-            remedy.later("when the one before is back", &delete(pod))
+            remedy.step(delete(pod).when("when the one before is back"))
         };
     }
     let finding = Finding::new(severity, first, summary, remedy)

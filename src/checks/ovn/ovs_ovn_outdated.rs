@@ -9,6 +9,7 @@ use crate::objects::kube::{DaemonSet, Pod};
 use crate::products::kube_ovn::{APP, OVS, OVS_DPDK};
 use crate::products::rook::minor;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -76,8 +77,8 @@ fn finding(set: &DaemonSet, pods: &[Pod]) -> Option<Finding> {
         "delete the ovs-ovn pods one node after the other, {} first: the node's pods lose their network for a minute. Go on when ovs-ovn and kube-ovn-cni there are Ready again, the monitors have quorum and all placement groups are active+clean",
         node
     ))
-    .command(format!("kubectl -n {ns} delete pod {}", first.metadata.name))
-    .command(wait(ns, app_of(set).unwrap_or(OVS), node));
+    .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", first.metadata.name)))
+    .step(wait(ns, app_of(set).unwrap_or(OVS), node));
     let severity = if minor(&has) == minor(&wants) { Severity::Info } else { Severity::Warning };
     let evidence =
         old.iter().take(2).map(|pod| Evidence::field(&ObjectRef::pod(pod), "spec.containers[0].image", image(pod)));

@@ -8,6 +8,7 @@ use crate::facts::{Facts, Gap};
 use crate::objects::kube::Pod;
 use crate::products::kube_ovn::{OVS, OVS_FAULTS};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -47,7 +48,7 @@ fn finding(pod: &Pod) -> Finding {
 
 fn remedy(pod: &Pod) -> Remedy {
     let (ns, node) = (&pod.metadata.namespace, &pod.spec.node_name);
-    let replaced = |remedy: Remedy| remedy.command(delete(pod)).command(wait(ns, OVS, node));
+    let replaced = |remedy: Remedy| remedy.step(delete(pod)).step(wait(ns, OVS, node));
     if killed(pod).is_some() {
         let owner = pod.metadata.controller().map_or("ovs-ovn", |owner| owner.name.as_str());
         let strategy = r#"{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}"#;
@@ -55,8 +56,8 @@ fn remedy(pod: &Pod) -> Remedy {
             "give openvswitch more memory. With OnDelete no pod is replaced before it is deleted: begin with {}, and go on to each other node only when the monitors have quorum and PGs are clean; stop at the first node that is not Ready",
             node
         ))
-        .command(format!("kubectl -n {ns} patch daemonset {owner} --type merge -p '{strategy}'"))
-        .command(set_memory(pod, "daemonset", owner, "openvswitch"));
+        .step(Command::changes(format!("kubectl -n {ns} patch daemonset {owner} --type merge -p '{strategy}'")))
+        .step(set_memory(pod, "daemonset", owner, "openvswitch"));
         return replaced(remedy);
     }
     if fails_anew(pod) {

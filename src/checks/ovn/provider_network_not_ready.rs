@@ -7,6 +7,7 @@ use crate::checks::net::storage_networks;
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube_ovn::{NodeCondition, ProviderNetwork, Subnet};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -80,8 +81,8 @@ fn finding(
     let said = condition.map_or_else(|| say!("kube-ovn-cni does not say why"), |it| say!("{}", it.message));
     let summary = say!("the ProviderNetwork {} is not ready on {} ({}): {}", name, node, said, who);
     let remedy = Remedy::guided(say!("check that {} has the network interface that the ProviderNetwork names; name another one in customInterfaces, or exclude the node", node))
-        .command(format!("ip -br link  # on {node}"))
-        .later("if the card has another name there, or none", &format!("kubectl edit provider-networks.kubeovn.io {name}"));
+        .step(Command::reads("ip -br link").on(node))
+        .step(Command::changes(format!("kubectl edit provider-networks.kubeovn.io {name}")).when("if the card has another name there, or none"));
     let object = ObjectRef::new(kinds::PROVIDER_NETWORK, "", name);
     let shown = condition.map(|it| {
         let said = format!("{}: {}", it.reason, it.message);

@@ -9,6 +9,7 @@ use crate::facts::{Facts, Gap, LogLine, Unknown, both};
 use crate::objects::kube::Pod;
 use crate::products::kube_ovn::{CNI, OVS, OVS_FAULTS};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -103,9 +104,9 @@ fn finding(ns: &str, suspect: &Suspect<'_>, line: &Evidence) -> Finding {
         node,
         cni_name
     ))
-    .command(format!("kubectl -n {ns} delete pod {}", ovs.name))
-    .command(wait(ns, OVS, node))
-    .command(wait(ns, CNI, node))
+    .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", ovs.name)))
+    .step(wait(ns, OVS, node))
+    .step(wait(ns, CNI, node))
     .auto();
     let summary = say!(
         "since the boot of {} its OVS has no path to the gateway: ovs-ovn there is stale, and no pod of the node gets a network",

@@ -9,6 +9,7 @@ use crate::checks::opr::older;
 use crate::facts::{Facts, Gap, LogLine, Settled, both};
 use crate::objects::kube::Node;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -90,9 +91,9 @@ fn finding(ns: &str, pod: &str, node: &str, lines: &[&LogLine], annotated: Optio
     );
     let on_node = format!("--field-selector spec.nodeName={node}");
     let remedy = Remedy::guided(say!("compare the chassis of {} with its system-id and its annotation. If ovn-central is healthy, delete that node's ovs-ovn pod and, when the new one is Ready, its kube-ovn-cni pod; one node at a time", node))
-        .command(format!("kubectl -n {ns} exec deploy/ovn-central -- ovn-sbctl --no-leader-only --columns=name,hostname list chassis"))
-        .later("if ovn-central is healthy", &format!("kubectl -n {ns} delete pod -l app=ovs {on_node}"))
-        .later("when the new one is Ready", &format!("kubectl -n {ns} delete pod -l app=kube-ovn-cni {on_node}"));
+        .step(Command::reads(format!("kubectl -n {ns} exec deploy/ovn-central -- ovn-sbctl --no-leader-only --columns=name,hostname list chassis")))
+        .step(Command::disrupts(format!("kubectl -n {ns} delete pod -l app=ovs {on_node}")).when("if ovn-central is healthy"))
+        .step(Command::disrupts(format!("kubectl -n {ns} delete pod -l app=kube-ovn-cni {on_node}")).when("when the new one is Ready"));
     let annotation =
         annotated.map(|id| Evidence::field(&object, "metadata.annotations[ovn.kubernetes.io/chassis]", id));
     let quoted = [lines.first(), lines.last()].into_iter().flatten();

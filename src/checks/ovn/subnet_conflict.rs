@@ -12,6 +12,7 @@ use crate::objects::address::is_masked;
 use crate::objects::kube::{Condition, DaemonSet, condition};
 use crate::objects::kube_ovn::Subnet;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -73,8 +74,8 @@ fn unreadable(subnet: &Subnet, nodes: &[NodeRow]) -> Option<Finding> {
     let remedy = Remedy::proved(say!(
         "correct spec.cidrBlock of the Subnet, or delete it if no pod uses it; the agents then start again by themselves"
     ))
-    .command(format!("kubectl get subnets.kubeovn.io {name} -o yaml > {name}.backup.yaml"))
-    .command(format!("kubectl edit subnets.kubeovn.io {name}"));
+    .step(Command::reads(format!("kubectl get subnets.kubeovn.io {name} -o yaml > {name}.backup.yaml")))
+    .step(Command::changes(format!("kubectl edit subnets.kubeovn.io {name}")));
     let everywhere = nodes.iter().map(|node| Place::node(&node.name));
     let finding = Finding::critical(object, summary, remedy).detail("range").at(everywhere);
     Some(finding.since(subnet.metadata.creation_timestamp).evidence([range(subnet)]))
@@ -168,11 +169,14 @@ fn finding(subnet: &Subnet, summary: crate::check::Text) -> Finding {
         let unbind =
             format!(r#"kubectl patch subnets.kubeovn.io {name} --type merge -p '{{"spec":{{"namespaces":null}}}}'"#);
         remedy
-            .later("with a free range", &super::new_subnet(&format!("{name}-2"), other))
-            .later("then", &unbind)
-            .later("when no pod has an address of it", &format!("kubectl delete subnets.kubeovn.io {name}"))
+            .step(super::new_subnet(&format!("{name}-2"), other).when("with a free range"))
+            .step(Command::changes(unbind).when("then"))
+            .step(
+                Command::changes(format!("kubectl delete subnets.kubeovn.io {name}"))
+                    .when("when no pod has an address of it"),
+            )
     };
-    let remedy = remedy.later("the pods to make again are those that this lists", &super::addresses_of(name));
+    let remedy = remedy.step(super::addresses_of(name).when("the pods to make again are those that this lists"));
     let refusal = refusal(subnet);
     // Only one that is refused keeps its pods without an address.
     let place = refusal.map(|_| network(&subnet.spec.provider));

@@ -7,6 +7,7 @@ use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::kube::{Event, Pod};
 use crate::objects::kube_ovn::Subnet;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -110,14 +111,14 @@ fn finding(cluster: &Cluster, subnet: &Subnet, waiting: &[&Waits<'_>], networks:
         }
     };
     let remedy = Remedy::proved(say!("delete the IP objects of {} whose pods do not exist any more; if there are none, give the namespace another Subnet", name))
-        .later("to find those whose pod or virtual machine is gone", &super::addresses_of(name))
-        .later("for each of them", "kubectl delete ips.kubeovn.io <name>");
+        .step(super::addresses_of(name).when("to find those whose pod or virtual machine is gone"))
+        .step(Command::changes("kubectl delete ips.kubeovn.io <name>").when("for each of them"));
     // The range of an underlay network is not free to choose.
     let remedy = if spec.vlan.is_empty() {
         let ns = waiting.first().map(|it| &it.pod.metadata.namespace).or(spec.namespaces.first());
         let ns = ns.map_or("<namespace>", String::as_str);
         let other = serde_json::json!({"provider": spec.provider, "vpc": spec.vpc, "namespaces": [ns]});
-        remedy.later("if all are in use", &super::new_subnet(&format!("{name}-2"), other))
+        remedy.step(super::new_subnet(&format!("{name}-2"), other).when("if all are in use"))
     } else {
         remedy
     };

@@ -6,6 +6,7 @@ use crate::check::{ObjectRef, Remedy, Text};
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::{ClusterRoleBinding, RoleBinding, Subject};
 use crate::say;
+use crate::shell::Command;
 
 /// A binding whose subject lives elsewhere.
 #[derive(Clone)]
@@ -83,7 +84,7 @@ impl Binding {
             "correct the namespace of the subject in this binding, and in others of the same chart. Where Helm, kustomize or Argo CD makes them, render the chart with the namespace {}, or they come back",
             is_in
         ))
-        .command(format!("kubectl {ns}patch {kind} {} --type=json -p '{patch}'", object.name))
+        .step(Command::changes(format!("kubectl {ns}patch {kind} {} --type=json -p '{patch}'", object.name)))
     }
 }
 

@@ -32,7 +32,7 @@ pub fn report(told: &[Told<'_>]) -> Report {
         consequences: (0..told.len()).filter(|&effect| told[effect].2.contains(&at)).map(id).collect(),
         unexplained: false,
         not_ruled_out: Vec::new(),
-        remedy: Remedy { summary: "do".into(), commands: Vec::new(), fix: FixKind::Advice },
+        remedy: Remedy { summary: "do".into(), commands: Vec::new(), steps: Vec::new(), fix: FixKind::Advice },
         suppressed: None,
         expired_suppression: None,
     };

@@ -1,0 +1,78 @@
+//! A command of a remedy with its declaration, as programs read it.
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::clean::{self, clean, sentence};
+use crate::shell::{Aim, Command, Effect, RunsOn};
+
+/// A command, and what it declares.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct Step {
+    /// The bare command, never a comment: check `effect`, `runsOn` and `precondition` before running it.
+    pub command: String,
+    #[serde(flatten)]
+    pub declaration: Declaration,
+}
+
+/// What a command does, where it runs and what must hold first.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct Declaration {
+    pub effect: Effect,
+    pub runs_on: Location,
+    /// The name or description of the host, if it runs on one.
+    pub host: Option<String>,
+    /// What must hold first, or when to choose it.
+    pub precondition: Option<String>,
+    /// What to look for in its output, or a variant.
+    pub note: Option<String>,
+}
+
+/// The kind of machine that a command is run on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub enum Location {
+    /// Wherever kubectl reaches the cluster.
+    Workstation,
+    /// The node or other host that `host` names.
+    Host,
+    /// A host of the external Ceph cluster.
+    ExternalCeph,
+}
+
+impl From<&Command> for Step {
+    fn from(command: &Command) -> Self {
+        let (runs_on, host) = match &command.runs_on {
+            RunsOn::Workstation => (Location::Workstation, None),
+            RunsOn::Host(host) => (Location::Host, Some(sentence(host))),
+            RunsOn::ExternalCeph => (Location::ExternalCeph, None),
+        };
+        let declaration = Declaration {
+            effect: command.effect,
+            runs_on,
+            host,
+            precondition: command.precondition.as_ref().map(sentence),
+            note: command.note.as_ref().map(sentence),
+        };
+        Self { command: clean(&command.text, clean::COMMAND), declaration }
+    }
+}
+
+impl Step {
+    /// Makes it reach its cluster wherever it is pasted.
+    pub(crate) fn aim(&mut self, aim: &Aim) {
+        self.command = aim.aimed(&self.command);
+        self.declaration.aim(aim);
+    }
+}
+
+impl Declaration {
+    /// A precondition or a note may name a command, too.
+    pub(crate) fn aim(&mut self, aim: &Aim) {
+        for text in self.precondition.iter_mut().chain(&mut self.note) {
+            *text = aim.aimed(text);
+        }
+    }
+}
