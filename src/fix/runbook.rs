@@ -107,7 +107,7 @@ pub fn changes(command: &str) -> bool {
 fn expect(effect: Effect) -> Text {
     match effect {
         Effect::Reads => say!("it only reads; stop if it contradicts the evidence of the finding"),
-        Effect::Changes => say!("no error; if a deletion hangs, a finalizer holds it: do not remove that, stop"),
+        Effect::Changes => say!("no error; if it hangs, stop and do not force it"),
         Effect::Disrupts => say!("no error; wait until what it restarts is Ready and Ceph is no worse than before"),
         Effect::Destroys => say!("no error; it cannot be undone, so check the names and your backup first"),
     }

@@ -5738,7 +5738,7 @@ failures:
   means: requests of asynchronous I/O (fs.aio-max-nr)
   cure: raise fs.aio-max-nr on the host, then delete the pods that failed
   run:
-  - {changes: 'echo ''fs.aio-max-nr = 1048576'' | sudo tee /etc/sysctl.d/90-ceph-aio.conf && sudo sysctl --system', on: '{node}'}
+  - {changes: 'sudo sh -c ''echo fs.aio-max-nr=1048576 > /etc/sysctl.d/90-ceph-aio.conf'' && sudo sysctl --system', on: '{node}'}
   seen: bdev(0x56212de88700 /var/lib/ceph/osd/ceph-0//block) _aio_start io_setup(2) failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr
   source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-common-issues.md
 - step: host-limit
@@ -5747,7 +5747,7 @@ failures:
   means: open files
   cure: raise the limit LimitNOFILE of the container runtime on the host, then delete the pods that failed
   run:
-  - {disrupts: 'sudo mkdir -p /etc/systemd/system/containerd.service.d && printf ''[Service]\nLimitNOFILE=1048576\n'' | sudo tee /etc/systemd/system/containerd.service.d/limits.conf && sudo systemctl daemon-reload && sudo systemctl restart containerd', on: '{node}'}
+  - {disrupts: 'sudo mkdir -p /etc/systemd/system/containerd.service.d && sudo sh -c ''printf "[Service]\nLimitNOFILE=1048576\n" > /etc/systemd/system/containerd.service.d/limits.conf'' && sudo systemctl daemon-reload && sudo systemctl restart containerd', on: '{node}'}
   seen: 'bdev(0x555568325400 /var/lib/ceph/osd/ceph-1/block) open open got: (24) Too many open files'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/blk/kernel/KernelDevice.cc
 - step: host-limit

@@ -8497,7 +8497,7 @@ messages:
   means: 'this release of Rook reads the name of the node from /etc/hostname before it starts the floating mon, and this node has no such file'
   cure: 'Upgrade Rook to 1.20.3 or later, which takes the name from Kubernetes. Until then write the name of the node into /etc/hostname there; the mon then starts by itself.'
   run:
-  - {changes: 'test -e /etc/hostname || echo {node} > /etc/hostname', on: '{node}'}
+  - {changes: 'sh -c ''test -e /etc/hostname || echo {node} > /etc/hostname''', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.3', if: 'on Rook 1.20, without Helm'}
   seen: 'cat: /host/etc/hostname: No such file or directory'
   source: https://github.com/rook/rook/commit/c49ef5f07
