@@ -1,0 +1,47 @@
+"""The program under test, used as a runbook would use it."""
+import json
+import re
+import subprocess
+
+FIX_NOT_APPLIED = 5
+NEEDS_A_TERMINAL = re.compile(r' edit | -it ')
+
+
+class Doctor:
+    def __init__(self, binary, env):
+        self.binary, self.env = binary, env
+
+    def run(self, *words, log, timeout=120):
+        """The exit status and the JSON document; None for both if it does not end."""
+        try:
+            ran = subprocess.run([self.binary, *words, '-o', 'json'], env=self.env, stdin=subprocess.DEVNULL,
+                                 stdout=subprocess.PIPE, stderr=log, timeout=timeout)
+        except subprocess.TimeoutExpired:
+            return None, None
+        return ran.returncode, json.loads(ran.stdout) if ran.stdout else None
+
+    def diagnose(self, log):
+        """The exit status, the root causes, and the whole report."""
+        status, report = self.run('diagnose', log=log)
+        findings = {finding['id']: finding for finding in (report or {}).get('findings', [])}
+        return status, [findings[id] for id in (report or {}).get('rootCauses', [])], report
+
+    def capture(self, path, log):
+        path.unlink(missing_ok=True)
+        subprocess.run([self.binary, 'capture', '--file', path], env=self.env, stdout=log, stderr=log)
+
+    def follow(self, root, log):
+        """Runs `fix`; where that does not act, pastes the remedy's commands. Returns what was done, or None."""
+        status, document = self.run('fix', root['id'], '--yes', log=log, timeout=1200)
+        print(json.dumps(document, indent=1), file=log, flush=True)
+        if status is None:
+            return 'fix: did not end'
+        if status != FIX_NOT_APPLIED and (document or {}).get('kind') == 'Fix':
+            return f"fix: {document['ended']}"
+        reads = {step['command'] for step in root['remedy'].get('steps', []) if step['effect'] == 'reads'}
+        lines = [line for line in root['remedy']['commands'] if line.startswith('kubectl ')]
+        lines = [line for line in lines if line not in reads and not NEEDS_A_TERMINAL.search(line)]
+        for line in lines:
+            print('$', line, file=log, flush=True)
+            subprocess.run(['timeout', '180', 'bash', '-c', line], env=self.env, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        return 'commands' if lines else None

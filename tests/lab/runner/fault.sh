@@ -1,0 +1,37 @@
+#!/bin/bash
+# fault.sh FILE describe|inject|is_fixed|heal|clean_up: runs one function of a fault, with the helpers below.
+# `gameday` sets KUBECONFIG, NODES, NODE_COMMAND, SCRATCH (a directory that lasts as long as the fault) and LAB.
+set -eo pipefail
+read -r NODE1 NODE2 NODE3 _ <<<"$NODES"
+
+k() { kubectl -n rook-ceph "$@"; }
+system() { kubectl -n kube-system "$@"; }
+toolbox() { k exec deploy/rook-ceph-tools -- "$@"; }
+ceph() { toolbox ceph --connect-timeout 20 "$@"; }
+
+# on_node NODE SCRIPT: runs a shell script on a node, as root
+on_node() { bash -c "${NODE_COMMAND//\{node\}/$1} sh" <<<"$2"; }
+
+# daemon_on mon|osd NODE: the Deployment of the daemon that is bound to a node
+daemon_on() {
+    k get deployments -l "app=rook-ceph-$1" --no-headers \
+        -o 'custom-columns=:.metadata.name,:.spec.template.spec.nodeSelector.kubernetes\.io/hostname' |
+        awk -v node="$2" '$2 == node && !found { print $1; found = 1 } END { exit !found }'
+}
+
+# delete_pods NODE SELECTOR: without waiting for them to go
+delete_pods() { k delete pod --field-selector "spec.nodeName=$1" -l "$2" --wait=false; }
+restart_multus() { system delete pod -l app=multus --field-selector "spec.nodeName=$1"; }
+
+# remember NAME VALUE in `inject`, recall NAME later
+remember() { echo "$2" >"$SCRATCH/$1"; }
+recall() { cat "$SCRATCH/$1"; }
+
+# What a fault leaves out
+requires=() codes=() says='' wait=60
+is_fixed() { true; }
+clean_up() { true; }
+describe() { printf '%s\n' "${requires[*]}" "${codes[*]}" "$says" "$wait"; }
+
+. "$1"
+"$2"

@@ -1,0 +1,47 @@
+"""The files in ../faults: what each declares, and how its functions are run."""
+import pathlib
+import re
+import subprocess
+
+from .cluster import Refused
+
+RUNNER = pathlib.Path(__file__).resolve().parent
+DIRECTORY = RUNNER.parent / 'faults'
+
+
+def names():
+    return sorted(path.name for path in DIRECTORY.iterdir())
+
+
+class Fault:
+    def __init__(self, name, env):
+        self.name, self.env = name, env
+        described = subprocess.run(self.command('describe'), env=env, capture_output=True, text=True)
+        if described.returncode:
+            raise Refused(f'cannot read {DIRECTORY / name}: {described.stderr.strip()}')
+        requires, codes, self.says, wait = described.stdout.splitlines()
+        self.requires, self.codes, self.wait = set(requires.split()), codes.split(), int(wait)
+
+    def command(self, function):
+        return [RUNNER / 'fault.sh', DIRECTORY / self.name, function]
+
+    def run(self, function, log):
+        """Whether the function succeeds."""
+        try:
+            return subprocess.run(self.command(function), env=self.env, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
+                                  timeout=360).returncode == 0
+        except subprocess.TimeoutExpired:
+            return False
+
+    def is_named_by(self, finding):
+        """Only the code and the summary count: they are the headline."""
+        return (not self.codes or finding['code'] in self.codes) and bool(re.search(self.says, finding['summary'], re.I))
+
+    def judge(self, roots):
+        if 'no-fault' in self.requires:
+            return 'wrong' if roots else 'right'
+        if not roots:
+            return 'silent'
+        if self.is_named_by(roots[0]):
+            return 'right'
+        return 'not first' if any(map(self.is_named_by, roots)) else 'wrong'

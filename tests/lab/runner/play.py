@@ -1,0 +1,99 @@
+"""One fault, from its injection until the cluster is healthy and the diagnosis is quiet again."""
+import json
+import subprocess
+import sys
+import time
+
+from .cluster import Refused
+
+HEALS_WITHIN = 150  # seconds after the program's remedy
+RECOVERS_WITHIN = 600  # after the fault's own `heal`, or an install
+QUIET_WITHIN = 120
+FOLLOWED = 3  # root causes whose remedies are applied
+
+
+def say(text):
+    print(time.strftime('%T'), text, file=sys.stderr, flush=True)
+
+
+class Play:
+    def __init__(self, fault, cluster, doctor, directory, log, captures):
+        self.fault, self.cluster, self.doctor = fault, cluster, doctor
+        self.directory, self.log, self.captures = directory, log, captures
+
+    def run(self, install=None):
+        """The row of the table. `install` is the command that installs Rook, for a fault that precedes it."""
+        self.say('injecting')
+        if not self.fault.run('inject', self.log):
+            self.restore()
+            return {'skipped': 'it could not be injected'}
+        installing = install and self.begin(install)
+        time.sleep(self.fault.wait)
+        _, roots, report = self.doctor.diagnose(self.log)
+        self.save('broken', report)
+        row = {'roots': [root['code'] for root in roots], 'summary': roots[0]['summary'] if roots else None,
+               'diagnosis': self.fault.judge(roots), 'applied': None, 'healed': None}
+        self.say(f"{row['diagnosis']}: {' '.join(row['roots'])} {row['summary'] or ''}")
+        if roots and 'no-fault' not in self.fault.requires:
+            applied = [self.doctor.follow(root, self.log) for root in roots[:FOLLOWED]]
+            row['applied'] = ', '.join(dict.fromkeys(filter(None, applied))) or None
+        if row['applied']:
+            row['healed'] = self.problem_after(RECOVERS_WITHIN if installing else HEALS_WITHIN) is None
+            self.say(f"{row['applied']}; healed: {row['healed']}")
+        if not row['healed'] and 'no-fault' not in self.fault.requires:
+            self.fault.run('heal', self.log)
+        if problem := self.problem_after(RECOVERS_WITHIN):
+            return {**row, 'left': problem}
+        row.update(self.quiet())
+        self.fault.run('clean_up', self.log)
+        if installing:
+            installing.wait()
+        return row
+
+    def restore(self):
+        self.fault.run('heal', self.log)
+        self.fault.run('clean_up', self.log)
+
+    def begin(self, install):
+        installing = subprocess.Popen(install, shell=True, env=self.cluster.env, stdout=self.log, stderr=self.log)
+        while self.cluster.ceph_cluster() is None:
+            if installing.poll() is not None:
+                raise Refused(f'--install created no CephCluster, see {self.log.name}')
+            time.sleep(3)
+        return installing
+
+    def problem_after(self, seconds):
+        """Waits until the fault is gone and the cluster is healthy; otherwise, what is still wrong."""
+        deadline = time.monotonic() + seconds
+        while True:
+            is_fixed = self.fault.run('is_fixed', subprocess.DEVNULL)
+            problem = self.cluster.problem() if is_fixed else 'the fault is still there'
+            if problem is None or time.monotonic() > deadline:
+                return problem
+            time.sleep(5)
+
+    def quiet(self):
+        """How long the healthy cluster is still reported as faulty, and with what."""
+        began, alarms = time.monotonic(), []
+        while True:
+            seconds = round(time.monotonic() - began)
+            status, roots, report = self.doctor.diagnose(self.log)
+            if not alarms:
+                self.save('healed', report)
+            if status == 0:
+                self.say(f'quiet after {seconds} s')
+                return {'quiet_after': seconds, 'alarms': sorted(set(alarms))}
+            alarms += [root['code'] for root in roots] or [f'exit {status}']
+            if time.monotonic() - began > QUIET_WITHIN - 10:
+                self.save('noisy', report)
+                self.say(f'not quiet: {alarms[-1]}')
+                return {'quiet_after': None, 'alarms': sorted(set(alarms))}
+            time.sleep(10)
+
+    def save(self, moment, report):
+        (self.directory / f'{moment}.json').write_text(json.dumps(report, indent=1))
+        if self.captures:
+            self.doctor.capture(self.directory / f'{moment}.tar.gz', self.log)
+
+    def say(self, text):
+        say(f'{self.fault.name}: {text}')
