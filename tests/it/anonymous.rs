@@ -81,10 +81,9 @@ fn differences(name: &str, tree: &Tree, diagnosis: &Diagnosis) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn an_anonymous_cluster_has_the_same_diagnosis() {
     let mut differ = Vec::new();
-    for example in support::one_in(8, 1, examples::ALL) {
+    for example in examples::ALL {
         differ.extend(differences(example.name, &support::base(example.name), diagnosis(example.name)));
     }
     for scenario in support::one_in(160, 0, Scenario::all()) {

@@ -131,7 +131,6 @@ fn is_secret(request: &str) -> bool {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_recording_says_what_the_cluster_says() {
     let examples = support::one_in(6, 1, examples::ALL);
     let work: Vec<(String, Tree)> =
@@ -161,7 +160,6 @@ const SCENARIOS: [&str; 13] = [
 ];
 
 #[test]
-#[ignore = "nightly"]
 fn a_recording_says_what_scenarios_say() {
     let every = support::every();
     let chosen = |scenario: &&Scenario| every || SCENARIOS.iter().any(|name| scenario.name.starts_with(name));
@@ -179,7 +177,6 @@ const BASE: &str = "healthy-classic-podnet";
 
 /// What fails for a diagnosis fails for a capture, and the recording says so as the cluster does.
 #[test]
-#[ignore = "nightly"]
 fn failures_are_recorded_as_what_they_are() {
     let lists = |path: &str, act| Faults::some([Fault::at(path, act)]);
     let all_namespaces = |path: &str| Fault::at(path, Act::Refuse(403)).query("limit=");
@@ -260,7 +257,6 @@ fn one_namespace_is_enough_to_record_it() {
 
 /// Everything that a person wants is there, bounded, and the diagnosis of it is still the same.
 #[test]
-#[ignore = "nightly"]
 fn all_is_more_and_says_the_same() {
     let tree = support::base("story2-csiaddons-9070-pending");
     let (found, captured) = compared(tree.clone(), &Faults::none(), true);
@@ -284,7 +280,6 @@ fn all_is_more_and_says_the_same() {
 
 /// A server that stays silent holds a capture up no longer than it may last, and what is left says so.
 #[test]
-#[ignore = "nightly"]
 fn the_time_is_kept() {
     let slow = Fault::at("/api/v1/events", Act::Slow(Duration::from_secs(30)));
     let double = Double::serve(support::base(BASE), Faults::some([slow]));
@@ -321,7 +316,6 @@ fn names(folder: &Path) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn the_command_writes_a_file_that_is_diagnosed_elsewhere() {
     let double = Double::serve(support::base("story7-mon-down-one"), Faults::none());
     let folder = tempfile::tempdir().unwrap();
@@ -349,7 +343,6 @@ fn the_command_writes_a_file_that_is_diagnosed_elsewhere() {
 
 /// Names are gone from the archive, and the same is found in it.
 #[test]
-#[ignore = "nightly"]
 fn names_can_be_left_out() {
     let double = Double::serve(support::base("story7-mon-down-one"), Faults::none());
     let folder = tempfile::tempdir().unwrap();
@@ -375,7 +368,6 @@ fn names_can_be_left_out() {
 
 /// The report is the one that others get from the file, and has no real name either.
 #[test]
-#[ignore = "nightly"]
 fn a_public_issue_gets_a_recording_and_its_report() {
     let double = Double::serve(support::base("story7-mon-down-one"), Faults::none());
     let folder = tempfile::tempdir().unwrap();
@@ -394,7 +386,6 @@ fn a_public_issue_gets_a_recording_and_its_report() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn what_could_not_be_read_is_told() {
     let refused = Fault::at("/api/v1/nodes", Act::Refuse(403));
     let double = Double::serve(support::base(BASE), Faults::some([refused]));
@@ -411,7 +402,6 @@ fn what_could_not_be_read_is_told() {
 
 #[cfg(unix)]
 #[test]
-#[ignore = "nightly"]
 fn an_interruption_leaves_nothing_behind() {
     let slow = Fault::at("/api/v1/events", Act::Slow(Duration::from_secs(30)));
     let double = Double::serve(support::base(BASE), Faults::some([slow]));

@@ -44,7 +44,6 @@ fn a_report() {
 
 /// A fix that was killed then is finished now.
 #[test]
-#[ignore = "nightly"]
 fn a_journal_with_a_fix_that_was_broken_off() {
     let bed = Bed::of("story5-kubeovn-after-reboot");
     let folder = bed.state().join("kubectl-rookdoctor");

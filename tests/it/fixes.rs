@@ -219,14 +219,10 @@ impl Bed {
     }
 }
 
-/// The share of the cases that a test tries. Together the tests try each of them: 0 in a dry run, 1 and 4 are applied,
-/// 2, 3 and 5 taken back as well.
-fn share(from: usize) -> Vec<&'static Case> {
-    support::one_in(6, from, cases())
-}
-
-/// Runs a test for cases, two at once, and tells of all that went wrong.
-fn each_case(all: Vec<&Case>, test: impl Fn(&Case) + Sync) {
+/// Runs a test for every case, and names all that fail. Several run at once, as a fix mostly waits.
+fn each_case(test: impl Fn(&Case) + Sync) {
+    const AT_ONCE: usize = 4;
+    let all: Vec<&Case> = cases().collect();
     let wrong = std::sync::Mutex::new(Vec::new());
     let next = std::sync::atomic::AtomicUsize::new(0);
     let work = || {
@@ -238,8 +234,9 @@ fn each_case(all: Vec<&Case>, test: impl Fn(&Case) + Sync) {
         }
     };
     std::thread::scope(|scope| {
-        scope.spawn(work);
-        work();
+        for _ in 0..AT_ONCE {
+            scope.spawn(work);
+        }
     });
     let wrong = wrong.into_inner().unwrap();
     assert!(wrong.is_empty(), "{wrong:?}: see above");
@@ -248,7 +245,7 @@ fn each_case(all: Vec<&Case>, test: impl Fn(&Case) + Sync) {
 #[test]
 fn every_fix_is_planned_as_shown() {
     let wait = regex::Regex::new("replaces it in [0-9]+ s").unwrap();
-    each_case(support::one_in(4, 1, cases()), |case| {
+    each_case(|case| {
         let bed = Bed::healing(case);
         let shown = bed.run(&format!("fix {} --dry-run", case.fix));
         assert_eq!(shown.code, Some(0), "{}: {shown:?}", case.name);
@@ -260,7 +257,7 @@ fn every_fix_is_planned_as_shown() {
 
 #[test]
 fn a_dry_run_writes_nothing() {
-    each_case(share(0), |case| {
+    each_case(|case| {
         let bed = Bed::healing(case);
         let before = bed.double.files();
         for mode in ["client", "server"] {
@@ -277,9 +274,8 @@ fn a_dry_run_writes_nothing() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn every_fix_ends_with_a_cluster_that_is_well() {
-    each_case(support::one_in(3, 1, cases()), |case| {
+    each_case(|case| {
         let bed = Bed::healing(case);
         let ran = bed.run(&format!("fix {} --yes -o json", case.fix));
         assert_eq!((ran.code, &ran.json()["ended"]), (Some(0), &"verified".into()), "{}: {ran:?}", case.name);
@@ -294,10 +290,9 @@ fn every_fix_ends_with_a_cluster_that_is_well() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn every_fix_that_is_killed_between_two_steps_is_finished() {
     // Each step of each costs several runs.
-    each_case(support::one_in(12, 2, cases()), |case| {
+    each_case(|case| {
         let whole = Bed::healing(case);
         whole.run(&format!("fix {} --yes", case.fix));
         let writes = whole.double.writes();
@@ -321,9 +316,8 @@ fn every_fix_that_is_killed_between_two_steps_is_finished() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn what_is_taken_back_is_as_it_was() {
-    each_case(share(3), |case| {
+    each_case(|case| {
         let bed = Bed::healing(case);
         let before = bed.objects_of(case);
         let applied = bed.run(&format!("fix {} --yes -o json", case.fix)).json();
@@ -355,7 +349,7 @@ fn every_fix_has_a_case() {
 /// The requests that are made where fixes are tried, applied and taken back.
 pub fn requests() -> Vec<String> {
     let all = std::sync::Mutex::new(Vec::new());
-    each_case(support::one_in(3, 2, cases()), |case| {
+    each_case(|case| {
         let bed = Bed::healing(case);
         bed.run(&format!("fix {} --dry-run=server", case.fix));
         let applied = bed.run(&format!("fix {} --yes -o json", case.fix)).json();

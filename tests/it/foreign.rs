@@ -218,7 +218,6 @@ fn of_archives_that_hold_little_the_rest_is_unknown() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn no_secret_is_read() {
     let recorded = Recorded::of(&base(KUBE_OVN));
     for (name, _, files) in formats(&recorded) {

@@ -132,12 +132,11 @@ fn a_fault_is_mended_when_nobody_is_there() {
 
 /// The next one goes on from what really is: no pod is restarted twice, and nothing is left half-way.
 #[test]
-#[ignore = "nightly"]
 fn whoever_was_killed_is_followed_by_one_who_goes_on() {
     let whole = bed();
     Watcher::start(&whole, "--allow OVN007").until("fixed");
     let writes = whole.double.writes();
-    for at in support::one_in(4, 1, 0..writes.len()) {
+    for at in 0..writes.len() {
         let bed = bed();
         bed.double.hold_after(Some(at));
         let first = Watcher::start(&bed, "--allow OVN007");
@@ -161,7 +160,6 @@ fn whoever_was_killed_is_followed_by_one_who_goes_on() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn of_two_guards_one_works() {
     let bed = bed();
     let mut guards = [Watcher::start(&bed, "--allow OVN007"), Watcher::start(&bed, "--allow OVN007")];
@@ -174,7 +172,6 @@ fn of_two_guards_one_works() {
 
 /// A Lease that nobody renews is over when it has stayed so for its time, whatever the clock of its holder said.
 #[test]
-#[ignore = "nightly"]
 fn a_person_at_work_is_not_disturbed() {
     let bed = bed();
     bed.double.hold_after(Some(1));
@@ -237,7 +234,6 @@ fn guard_until(bed: &Bed, code: &str, word: Word) -> Vec<Told> {
 
 /// What does not help is taken back, told, and not tried again.
 #[test]
-#[ignore = "nightly"]
 fn a_fix_that_does_not_help_is_taken_back_and_the_last() {
     let bed = Bed::of("story4-clock-and-pool-app");
     let health = Mutex::new(None);

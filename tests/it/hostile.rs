@@ -204,7 +204,6 @@ fn bombs_are_refused_and_named() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn what_is_no_file_of_the_archive_is_refused_and_named() {
     let mut others = files();
     others.remove(CLAIMS);

@@ -119,7 +119,6 @@ fn what_is_new_and_what_is_gone_is_told_once() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn what_cannot_be_seen_is_neither_gone_nor_new_when_it_is_seen_again() {
     let bed = Bed::of(STORY);
     published(&bed.run("publish"));
@@ -138,7 +137,6 @@ fn what_cannot_be_seen_is_neither_gone_nor_new_when_it_is_seen_again() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn an_unreadable_memory_floods_nobody() {
     let bed = Bed::of(STORY);
     published(&bed.run("publish"));
@@ -190,7 +188,6 @@ fn what_others_put_into_the_config_map_stays() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn who_may_not_write_is_told_so() {
     for (verb, resource, said) in [
         ("create", "configmaps", "the report was not written to ConfigMap default/rookdoctor-report"),
@@ -211,7 +208,6 @@ fn who_may_not_write_is_told_so() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_conflict_is_tried_again_with_what_the_other_wrote() {
     let conflict = || Fault::at(CONFIG_MAP, Act::Refuse(409)).method("PUT");
     let bed = Bed::with(Double::serve(tree(STORY), Faults::some([conflict().times(2)])));
@@ -243,7 +239,6 @@ fn an_event_whose_answer_was_lost_is_not_made_twice() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn the_exit_status_is_that_of_the_publication_unless_asked_otherwise() {
     let bed = Bed::of(STORY);
     assert_eq!(bed.run("publish --fail-on warning").code, Some(1));
@@ -255,7 +250,6 @@ fn the_exit_status_is_that_of_the_publication_unless_asked_otherwise() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn without_a_cluster_the_metrics_still_tell() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("rookdoctor.prom");
@@ -320,7 +314,6 @@ fn the_metrics_are_pushed_in_the_place_of_those_before() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_gateway_that_refuses_or_hangs_or_is_away_fails_the_run_and_nothing_else() {
     let (broken, _) = gateway(Some("HTTP/1.1 500 Oops\r\ncontent-length: 9\r\n\r\ndisk full"));
     let (hanging, _) = gateway(None);

@@ -216,7 +216,6 @@ impl Passed {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn the_roles_to_look_allow_what_is_asked_and_nothing_else() {
     let mut work: Vec<Box<dyn Fn() -> Tree + Sync>> = Vec::new();
     for name in examples::ALL.iter().map(|example| example.name).chain(SCENARIOS) {
@@ -310,7 +309,6 @@ fn passed_to_fix(requests: &[String], places: &Places) -> Passed {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn the_roles_to_fix_allow_what_fixes_do_and_nothing_else() {
     let mut requests = fixes::requests();
     requests.extend(fixed(&fixes::net::seen_before(11), "NET015"));
@@ -322,10 +320,6 @@ fn the_roles_to_fix_allow_what_fixes_do_and_nothing_else() {
     let places = Places::new("rook-ceph", "rook-ceph", &[]);
     let passed = passed_to_fix(&requests, &places);
     assert_eq!(passed.refused, BTreeSet::new(), "refused");
-    // Only all of them need all that is granted.
-    if !support::every() {
-        return;
-    }
     let of_fix = granted(&[Role::Fix], &places);
     let of_fix: BTreeSet<_> = of_fix.iter().filter_map(|right| part(right, &places)).collect();
     let idle: Vec<_> = passed.idle().into_iter().filter(|part| of_fix.contains(part)).collect();

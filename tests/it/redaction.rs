@@ -12,12 +12,10 @@ use crate::double::{Double, Faults};
 use crate::{plants, support};
 
 #[test]
-#[ignore = "nightly"]
 fn no_secret_of_any_kind_survives_in_any_place() {
     let mut failures = Vec::new();
-    for (at, plant) in plants::all().iter().enumerate() {
-        // Every kind, and every place: but not every kind in every place.
-        for (path, content) in support::one_in(4, at, plants::places(plant)) {
+    for plant in plants::all().iter() {
+        for (path, content) in plants::places(plant) {
             assert!(plants::found(plant, &content).is_some(), "{} was not planted in {path}", plant.kind);
             let out = redact::file(&path, content);
             if let Some(form) = plants::found(plant, &out) {
@@ -47,7 +45,7 @@ fn no_secret_of_any_kind_survives_in_any_place() {
 #[test]
 fn a_recorded_cluster_comes_back_as_it_was() {
     let mut changed = Vec::new();
-    for example in support::one_in(3, 2, examples::ALL) {
+    for example in examples::ALL {
         let tree: Tree = support::base(example.name);
         for (path, file) in tree.below("") {
             let Ok(bytes) = file.bytes() else { continue };
@@ -64,9 +62,8 @@ fn a_recorded_cluster_comes_back_as_it_was() {
 
 /// Neither does it change what is said of a cluster that is full of secrets.
 #[test]
-#[ignore = "nightly"]
 fn a_cluster_full_of_secrets_has_the_same_diagnosis_without_them() {
-    for example in support::one_in(2, 0, ["healthy-csi-operator", "story7-mon-down-one"]) {
+    for example in ["healthy-csi-operator", "story7-mon-down-one"] {
         let planted = plants::planted(&support::base(example));
         let logs = planted.below("namespaces/").filter(|(path, _)| path.ends_with(".log"));
         assert!(logs.count() > 3, "{example}: nothing was planted");
@@ -84,7 +81,6 @@ fn a_cluster_full_of_secrets_has_the_same_diagnosis_without_them() {
 
 /// The whole way: a cluster full of secrets, the command, the bytes of its archive.
 #[test]
-#[ignore = "nightly"]
 fn an_archive_holds_no_secret() {
     let planted = plants::planted(&support::base("story7-mon-down-one"));
     let there = planted.below("").filter_map(|(_, file)| plants::any_found(&file.bytes().ok()?));

@@ -260,7 +260,6 @@ fn kubectl_runs_recorded_commands() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn nothing_can_be_changed() {
     let served = Served::example(CLASSIC);
     let operator = pod(&served, "rook-ceph-operator");

@@ -213,7 +213,6 @@ fn of_double(double: &Double, args: &[&str]) -> Output {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_cluster_holds_decisions_of_its_own() {
     let tree = with_config_map(json!({"suppressions.yaml": all("never")}));
     let (report, exit) = of_bundle(&tree);

@@ -51,7 +51,6 @@ fn pods(double: &Double, app: &str) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_deleted_pod_comes_back_as_its_owner_makes_it() {
     let double = serve();
     double.advance(Duration::from_secs(90));
@@ -87,7 +86,6 @@ fn a_deleted_pod_comes_back_as_its_owner_makes_it() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn kubectl_writes_to_the_double() {
     let double = serve();
     let operator = || double.object("rook-ceph", "deployments", "rook-ceph-operator").unwrap();
@@ -299,7 +297,6 @@ fn a_finalizer_holds_an_object() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_watch_tells_what_changes() {
     let double = serve();
     let list = send_json(&double, "GET", PODS, &Value::Null).1;
@@ -334,7 +331,6 @@ fn ceph_json(double: &Double, command: &str) -> Value {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn flags_of_ceph_can_be_set_and_unset() {
     let double = serve();
     let (dump, text) = (ceph_json(&double, "osd dump"), ceph(&double, "status").unwrap());
@@ -374,7 +370,6 @@ fn flags_of_ceph_can_be_set_and_unset() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn commands_of_ceph_change_its_health() {
     let double = Double::serve(support::base("story4-clock-and-pool-app"), Faults::none());
     let codes = |double: &Double| -> Vec<String> {
@@ -398,7 +393,6 @@ fn commands_of_ceph_change_its_health() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_crash_that_is_archived_is_no_longer_recent() {
     let mut tree = support::base(BASE);
     let at = "ceph/namespaces/rook-ceph/must_gather_commands_json_output";

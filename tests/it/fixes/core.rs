@@ -20,7 +20,6 @@ fn bed() -> Bed {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn two_fixes_at_once_do_not_both_write() {
     let bed = bed();
     // The first has its Lease and waits before its first change.
@@ -41,7 +40,6 @@ fn two_fixes_at_once_do_not_both_write() {
 
 /// A Lease whose holder died holds nobody up for longer than its time.
 #[test]
-#[ignore = "nightly"]
 fn a_dead_holder_is_not_waited_for() {
     let bed = bed();
     assert!(bed.killed_after(1, "fix OVN007 --yes"));
@@ -52,7 +50,6 @@ fn a_dead_holder_is_not_waited_for() {
 
 /// What may be finished or taken back is completed from the journal.
 #[test]
-#[ignore = "nightly"]
 fn fixes_of_the_past_are_completed() {
     let bed = bed();
     assert!(bed.killed_after(1, "fix OVN007 --yes"));
@@ -69,7 +66,6 @@ fn fixes_of_the_past_are_completed() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn the_changed_object_tells_who_changed_it() {
     let bed = bed();
     bed.run("fix OVN007 --yes");
@@ -86,7 +82,6 @@ fn the_changed_object_tells_who_changed_it() {
 
 /// Events and reviews are a courtesy; a fix does without.
 #[test]
-#[ignore = "nightly"]
 fn a_fix_does_without_the_right_to_write_events() {
     let bed = bed();
     bed.double.deny("create", "events");
@@ -106,7 +101,6 @@ fn without_a_lease_nothing_is_changed() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn the_journal_tells_the_story() {
     let bed = bed();
     bed.run("fix OVN007 --yes");
@@ -128,7 +122,6 @@ fn the_journal_tells_the_story() {
 
 #[cfg(unix)]
 #[test]
-#[ignore = "nightly"]
 fn the_journal_is_for_the_users_eyes() {
     use std::os::unix::fs::PermissionsExt;
     let bed = bed();
@@ -139,7 +132,6 @@ fn the_journal_is_for_the_users_eyes() {
 
 /// The journal of one cluster is no journal of another that has the same names.
 #[test]
-#[ignore = "nightly"]
 fn a_fix_is_taken_back_where_it_was_made() {
     let bed = bed();
     let id = bed.run("fix OVN007 --yes -o json").json()["id"].as_str().unwrap().to_owned();
@@ -153,7 +145,6 @@ fn a_fix_is_taken_back_where_it_was_made() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn the_script_does_what_the_fix_does() {
     let bed = bed();
     let script = bed.run("fix OVN007 --script");
@@ -182,7 +173,6 @@ fn on_terminal(bed: &Bed, arguments: &str, typed: &str) -> Ran {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn on_a_terminal_a_person_is_asked() {
     let bed = bed();
     let no = on_terminal(&bed, "fix OVN007", "explain\nno\n");
@@ -195,7 +185,6 @@ fn on_a_terminal_a_person_is_asked() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn on_a_terminal_what_was_broken_off_is_offered() {
     let bed = bed();
     // The flag is set, and nothing more.
@@ -209,7 +198,6 @@ fn on_a_terminal_what_was_broken_off_is_offered() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn what_is_asked_for_wrongly_is_said() {
     let bed = bed();
     for (arguments, code, said) in [
@@ -231,7 +219,6 @@ fn what_is_asked_for_wrongly_is_said() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn the_list_tells_what_is_at_hand() {
     let bed = bed();
     let list = bed.run("fix -o json");
@@ -272,7 +259,6 @@ fn a_program_reads_one_document() {
 
 /// Whoever leaves before the end of the verification can have it later.
 #[test]
-#[ignore = "nightly"]
 fn a_verification_that_was_left_is_made_up_for() {
     let bed = Bed::of(STALE);
     // The node comes back, but for the gateway's pod.
@@ -298,7 +284,6 @@ fn a_verification_that_was_left_is_made_up_for() {
 
 /// A check that has nothing to ask any more has not passed: something else went with the fault.
 #[test]
-#[ignore = "nightly"]
 fn a_question_that_does_not_arise_any_more_is_no_proof() {
     let bed = bed();
     bed.double.on("CEPH osd unset-group", |cluster| {

@@ -233,7 +233,6 @@ fn a_deployment_of_another_namespace_has_its_port() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn the_ports_are_moved_only_where_the_operator_sees_it() {
     let bed = Bed::of("CSI004-rook-knows-the-ports");
     bed.double.on(SETTINGS, lose_quorum);
@@ -258,7 +257,6 @@ fn what_is_not_seen_keeps_the_ports_where_they_are() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_setting_that_the_operator_has_not_read_only_needs_its_start() {
     let mut tree = tree("CSI004-rook-knows-the-ports");
     edit(&mut tree, "namespaces/rook-ceph/core/configmaps.yaml", "rook-ceph-operator-config", |config| {
@@ -274,7 +272,6 @@ fn a_setting_that_the_operator_has_not_read_only_needs_its_start() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_port_of_the_environment_is_changed_there() {
     let mut tree = tree("CSI004-rook-knows-the-ports");
     edit(&mut tree, "namespaces/rook-ceph/apps/deployments.yaml", "rook-ceph-operator", |operator| {
@@ -291,7 +288,6 @@ fn a_port_of_the_environment_is_changed_there() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn the_ports_are_a_persons_matter_where_rook_has_no_setting() {
     for (on, code, says) in [
         ("story2-csiaddons-9070-pending", "CSI004", "v1.16.3 does not know the keys"),
@@ -308,7 +304,6 @@ fn the_ports_are_a_persons_matter_where_rook_has_no_setting() {
 const CLUSTER: &str = "namespaces/rook-ceph/ceph.rook.io/cephclusters.yaml";
 
 #[test]
-#[ignore = "nightly"]
 fn a_limit_is_raised_only_where_every_host_has_room() {
     let mut full = tree("NODE009-mgr-killed");
     let hog = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "hog", "namespace": "big"},
@@ -324,7 +319,6 @@ fn a_limit_is_raised_only_where_every_host_has_room() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_limit_is_raised_only_where_the_operator_sees_it() {
     let mut down = tree("NODE009-mgr-killed");
     let pods = "namespaces/rook-ceph/core/pods.yaml";
@@ -340,7 +334,6 @@ fn a_limit_is_raised_only_where_the_operator_sees_it() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_limit_that_comes_from_elsewhere_or_waits_is_a_persons_matter() {
     for (limits, says) in [
         (json!({}), "raise the limit where it comes from, such as a LimitRange"),
@@ -404,7 +397,6 @@ fn the_operator_writes_for_csi_only_what_it_knows_right() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn an_entry_that_is_lost_stops_and_fails() {
     let bed = Bed::serve(told(STALE));
     late(&bed, |cluster| {
@@ -441,7 +433,6 @@ fn an_entry_that_is_lost_stops_and_fails() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn what_no_operator_can_write_is_a_persons_matter() {
     refused(&Bed::serve(told("[{")), "CSI009", "so a restart would change nothing");
     refused(&Bed::of("CSI009-unknown-cluster-id"), "CSI009", "clusterID rook-ceph-old is not of this cluster");

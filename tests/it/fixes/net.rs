@@ -203,7 +203,6 @@ fn answer(tree: &mut Tree, command: &str, edit: impl Fn(&mut Value)) {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_pod_without_its_network_waits_for_multus_on_its_node() {
     let fix = "NET016 --object Pod/rook-ceph-mgr-a@elm-02";
     refuses(
@@ -222,7 +221,6 @@ fn a_pod_without_its_network_waits_for_multus_on_its_node() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_pod_without_its_network_stays_while_addresses_may_be_given_twice() {
     let shared = with("NET016-started-without-multus", NETWORKS, "public-net", |nad| {
         config(nad, r#"{"type": "host-local", "subnet": "192.168.140.0/24"}"#);
@@ -262,7 +260,6 @@ fn an_osd_goes_only_with_ceph_s_word() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn nobody_s_maintenance_is_disturbed() {
     let path = "namespaces/rook-ceph/apps/deployments.yaml";
     let stopped =
@@ -273,7 +270,6 @@ fn nobody_s_maintenance_is_disturbed() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_default_route_stays_where_data_is() {
     let why = "the cluster holds data (Deployments of OSDs exist";
     let osds = with("healthy-multus-kubeovn", NETWORKS, "public-net", |nad| {
@@ -303,7 +299,6 @@ fn a_default_route_stays_while_it_is_not_known_whether_data_is() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn no_monitor_restarts_while_addresses_may_be_given_twice() {
     let why = "fix NET012 on rook-ceph/ceph-public before any restart";
     refuses(super::tree("story1-nad-default-route"), "NET007", why);
@@ -316,7 +311,6 @@ fn no_monitor_restarts_while_addresses_may_be_given_twice() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn hosts_outside_of_the_network_keep_a_way() {
     let outside = with(NEW, NETWORKS, "ceph-public", |nad| {
         config(
@@ -343,7 +337,6 @@ fn hosts_outside_of_the_network_keep_a_way() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn monitors_restart_only_where_multus_is_well_and_nodes_take_them() {
     refuses(without_multus_on(NEW, "quarz-2"), "NET007", "in kube-system on quarz-2 is Ready: no");
     // What comes to be so on the way stops it before the monitor of that node.
@@ -369,7 +362,6 @@ fn a_gateway_out_of_its_subnet_is_its_owner_s_to_mend() {
 
 /// What the restarts of a whole cluster wait for, told from what is not so.
 #[test]
-#[ignore = "nightly"]
 fn what_restarts_wait_for_is_seen() {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     let mut tree = super::tree("healthy-multus-kubeovn");
@@ -436,7 +428,6 @@ fn a_remedy_is_auto_where_the_fix_has_a_plan() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn pods_without_their_networks_restart_in_the_safe_order() {
     let mut tree = super::tree("NET016-osd-without-its-network");
     for name in ["rook-ceph-mgr-a-", "rook-ceph-mon-b-", "rook-ceph-mds-files-a-"] {
@@ -488,7 +479,6 @@ fn a_whole_cluster_restarts_in_the_safe_order() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn scripts_do_what_the_fixes_do() {
     for (name, expected) in [
         ("NET016_osd", &["DELETE"][..]),
@@ -514,7 +504,6 @@ fn scripts_do_what_the_fixes_do() {
 
 /// A script that cannot ask, or to which no is said, changes nothing.
 #[test]
-#[ignore = "nightly"]
 fn scripts_fail_closed() {
     let stops = |tree: Tree, fix: &str, denied: Option<&str>, why: &str| {
         let bed = Bed::serve(tree.clone());
@@ -551,7 +540,6 @@ pub fn seen_before(minutes: u64) -> Bed {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_leaked_address_is_released_when_it_is_seen_twice() {
     let soon = seen_before(5);
     let ran = soon.run("fix NET015 --yes");
@@ -573,7 +561,6 @@ fn a_leaked_address_is_released_when_it_is_seen_twice() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_leaked_address_stays_where_its_proof_is_gone() {
     // Another container of the same pod, so not what was seen.
     let bed = seen_before(11);

@@ -225,7 +225,6 @@ fn the_pool_gets_another_application(cluster: &mut Changed<'_>) {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn every_guard_stops_its_fix() {
     stops("story4-clock-and-pool-app", "CEPH002", the_pool_gets_another_application, "it has cephfs");
     stops("CEPH010-module-ended", "CEPH010", no_mgr_stands_by, "there is no standby mgr");
@@ -258,7 +257,6 @@ fn every_guard_stops_its_fix() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_pool_is_left_to_a_person_unless_its_use_proves_what_it_is_for() {
     guided(tree("CEPH002-nobody-uses-it"), "CEPH002", "which application uses the pool is not clear");
     guided(tree("CEPH002-ceph-names-no-pool"), "CEPH002", "Ceph does not name the pool");
@@ -275,7 +273,6 @@ fn a_pool_is_left_to_a_person_unless_its_use_proves_what_it_is_for() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_crash_of_the_last_hour_is_read_before_it_is_archived() {
     let ago = |at: &'static str| {
         let tree = with_ceph(tree("CEPH013-old-crash"), "crash ls", |crashes| crashes[1]["timestamp"] = at.into());
@@ -306,7 +303,6 @@ fn a_mgr_fails_over_only_where_that_can_help() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_label_that_was_set_for_a_reason_stays() {
     let osd = |change: Value| with_deployment(tree("OPR006-osd-forgotten"), "rook-ceph-osd-4", &change);
     let image = json!({"spec": {"template": {"spec": {"containers": [{"name": "osd", "image": "quay.io/ceph/ceph:v18.2.4"}]}}}});
@@ -325,7 +321,6 @@ fn a_label_that_was_set_for_a_reason_stays() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_webhook_stays_while_its_backend_may_come_back() {
     let dead = || tree("ACC006-webhook-dead");
     let mut back = dead();
@@ -372,7 +367,6 @@ fn journal(bed: &Bed, words: &[&str]) {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn only_flags_that_this_tool_set_are_taken_away() {
     guided(tree("OSD011-noout-left"), "OSD011", "does not say that it set them all");
     let ours = || {
@@ -399,7 +393,6 @@ fn only_flags_that_this_tool_set_are_taken_away() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn one_daemon_after_the_other_is_given_back_to_the_operator() {
     let two = || {
         let label = json!({"metadata": {"labels": {"ceph.rook.io/do-not-reconcile": "true"}}});
@@ -417,7 +410,6 @@ fn one_daemon_after_the_other_is_given_back_to_the_operator() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_restart_of_the_operator_tells_which_disks_it_may_take() {
     let mut disks = tree("OPR005-reconcile-stalled");
     let devices =

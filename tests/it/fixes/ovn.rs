@@ -35,7 +35,6 @@ fn refusal(change: impl Fn(&mut Changed<'_>) + Send + 'static) -> Ran {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn no_pod_of_ovs_is_taken_while_ovn_central_has_no_leader() {
     let ran = refusal(|cluster| {
         for name in heal::names(cluster, "kube-system", "ovn-central-") {
@@ -48,7 +47,6 @@ fn no_pod_of_ovs_is_taken_while_ovn_central_has_no_leader() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn nothing_is_done_while_somebody_works_on_a_daemon() {
     let ran = refusal(|cluster| {
         cluster.edit("rook-ceph", "deployments", "rook-ceph-osd-0", |osd| osd["spec"]["replicas"] = 0.into());
@@ -70,7 +68,6 @@ fn nothing_is_done_while_somebody_works_on_a_daemon() {
 
 /// Deleting a pod whose DaemonSet waits for that would also change its image.
 #[test]
-#[ignore = "nightly"]
 fn a_pod_that_would_come_back_changed_is_left() {
     let ran = refusal(|cluster| {
         cluster.edit("kube-system", "daemonsets", "ovs-ovn", |set| {
@@ -95,7 +92,6 @@ fn a_pod_that_would_come_back_changed_is_left() {
 
 /// kube-ovn-cni ends itself some seconds after a new ovs-ovn has taken ovn0 down; until then it is Ready.
 #[test]
-#[ignore = "nightly"]
 fn a_node_has_its_network_back_when_that_lasts() {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     let refused = |seconds: i64| {
@@ -122,7 +118,6 @@ fn a_node_has_its_network_back_when_that_lasts() {
 
 /// With a second monitor out, the one of the node is needed, were it still in.
 #[test]
-#[ignore = "nightly"]
 fn the_quorum_is_kept() {
     let ran = refusal(|cluster| {
         cluster.edit_ceph("rook-ceph", "quorum_status", |quorum| quorum["quorum_names"] = json!(["a", "b"]));
@@ -131,7 +126,6 @@ fn the_quorum_is_kept() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn what_the_user_may_not_do_is_told_before() {
     let bed = Bed::of(STALE);
     bed.double.deny("delete", "pods");
@@ -143,7 +137,6 @@ fn what_the_user_may_not_do_is_told_before() {
 
 /// The new pod is no better: the fix says so, and what to do next.
 #[test]
-#[ignore = "nightly"]
 fn what_does_not_help_is_not_called_well() {
     let bed = Bed::of(STALE);
     let mut command = bed.command("fix OVN007 --yes");

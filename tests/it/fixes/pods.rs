@@ -299,7 +299,6 @@ fn is_of_an_older_revision(cluster: &mut Changed<'_>, pod: &str) {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn guards_are_asked_again_after_the_users_yes() {
     for Guarded { on, fix, meanwhile, says } in GUARDED {
         let bed = Bed::of(on);
@@ -344,7 +343,6 @@ const BY_HAND: &[(&str, &str, &str)] = &[
 ];
 
 #[test]
-#[ignore = "nightly"]
 fn a_person_acts_where_a_restart_does_not_help() {
     for (on, fix, says) in BY_HAND {
         let bed = Bed::of(on);
@@ -356,7 +354,6 @@ fn a_person_acts_where_a_restart_does_not_help() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_node_plugin_stays_where_its_mounts_cannot_be_seen() {
     let storage = "/apis/storage.k8s.io/v1";
     for path in ["/api/v1/persistentvolumes", &format!("{storage}/volumeattachments"), &format!("{storage}/csidrivers")]

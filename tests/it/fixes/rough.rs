@@ -24,7 +24,6 @@ fn asked(bed: &Bed, request: &str) -> usize {
 /// A policy says no with the status of a patch that came too late. Nothing has changed meanwhile, and asking again
 /// changes nothing.
 #[test]
-#[ignore = "nightly"]
 fn what_the_server_refuses_is_told_and_not_called_done() {
     let bed = stale(Fault::at(PODS, Act::Refuse(422)).method("DELETE"));
     let tried = bed.run("fix OVN007 --dry-run=server");
@@ -43,7 +42,6 @@ fn what_the_server_refuses_is_told_and_not_called_done() {
 
 /// An API server that shuts down sends everybody away for some seconds.
 #[test]
-#[ignore = "nightly"]
 fn who_is_sent_away_comes_back() {
     let bed = stale(Fault::at(PODS, Act::Busy(1)).method("DELETE").times(2));
     let ran = bed.run("fix OVN007 --yes");
@@ -57,7 +55,6 @@ fn who_is_sent_away_comes_back() {
 
 /// What a killed fix left behind may be all that is wrong, and no check looks for it.
 #[test]
-#[ignore = "nightly"]
 fn what_was_broken_off_comes_first() {
     let bed = Bed::of(STALE);
     assert!(bed.killed_after(3, "fix OVN007 --yes"), "{:?}", bed.double.writes());
@@ -76,7 +73,6 @@ fn what_was_broken_off_comes_first() {
 
 /// The process that applies a fix is the only one that does.
 #[test]
-#[ignore = "nightly"]
 fn a_fix_that_runs_is_not_finished_by_another() {
     let bed = Bed::of(STALE);
     bed.double.hold_after(Some(3));
@@ -94,7 +90,6 @@ fn a_fix_that_runs_is_not_finished_by_another() {
 
 /// A script has no journal: what it set for its own time it takes back however it ends.
 #[test]
-#[ignore = "nightly"]
 fn a_script_that_stops_takes_back_what_it_set() {
     let bed = Bed::of(STALE);
     let script = bed.run("fix OVN007 --script");

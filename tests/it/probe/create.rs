@@ -47,7 +47,6 @@ fn left(bed: &Bed) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn pods_stand_for_daemons_and_are_gone_at_the_end() {
     let bed = Bed::of(MULTUS);
     kubelets(&bed);
@@ -83,7 +82,6 @@ fn pods_stand_for_daemons_and_are_gone_at_the_end() {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_pod_without_its_address_is_found() {
     let bed = Bed::of(MULTUS);
     kubelets(&bed);
@@ -176,7 +174,6 @@ fn a_manifest_stands_for_a_cephcluster_that_is_not_applied() {
 
 #[cfg(unix)]
 #[test]
-#[ignore = "nightly"]
 fn an_interrupt_leaves_nothing_and_a_kill_what_clean_takes_away() {
     // The pods never start, so it waits for them.
     let bed = Bed::of(MULTUS);
