@@ -106,7 +106,16 @@ impl<'w> Work<'w> {
                 return Ok((Word::Waits, format!("fix {id} was interrupted; the next start goes on with it")));
             }
             Ended::Refused { why, .. } if untouched => return Ok((Word::Waits, why.clone())),
-            Ended::NotVerified { left } => format!("still found, or not known: {}", left.join(", ")),
+            Ended::NotVerified { left } => {
+                // To roll back would bring the fault back, and help none of what is left.
+                if let Ok(run) = history.find(id)
+                    && self.is_over(&run.begun).await
+                {
+                    self.note(id, What::Ended { how: Ended::Verified }).await?;
+                    return Ok((Word::Fixed, format!("fixed and verified ({id}); still found: {}", left.join(", "))));
+                }
+                format!("still found, or not known: {}", left.join(", "))
+            }
             Ended::Failed { step, why } | Ended::Refused { step, why } => format!("step {}: {why}", step + 1),
         };
         let back = self.take_back(id).await?;
