@@ -4,7 +4,8 @@
 //! way goes down the tree from the finding, thing by thing, and ends at the first finding that it meets. So only the
 //! nearest causes are linked, and a node's fault is not blamed for a disk's.
 //!
-//! What a finding names as its reason wins ([`Lack`]): then only that can be behind it. Information explains nothing.
+//! What a finding names as its reason wins ([`Lack`]): then only that can be behind it. Information explains nothing,
+//! and nothing explains what was there before it.
 
 mod ground;
 mod parts;
@@ -26,7 +27,7 @@ use crate::state::{Reach, State};
 pub fn link(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome]) {
     let pods = Pods::at_hand(facts);
     let found: Vec<Found> = {
-        let ground = Ground::new(findings, outcomes);
+        let ground = Ground::new(facts, findings, outcomes);
         (0..findings.len()).map(|effect| search(&ground, &pods, effect)).collect()
     };
     let causes = nearest(findings, found.iter().map(|found| found.causes.keys().copied().collect()).collect());

@@ -1,5 +1,6 @@
 //! What a check is, and what it finds.
 
+mod activity;
 pub(crate) mod named;
 pub mod outcome;
 mod remedy;
@@ -18,6 +19,8 @@ pub use crate::lang::Text;
 use crate::objects::kube::{Event, Meta, Pod};
 use crate::say;
 use crate::state::State;
+pub use activity::Activity;
+pub(crate) use activity::Source;
 
 /// One question of the troubleshooting tree.
 pub struct Check {
@@ -398,6 +401,8 @@ pub struct Finding {
     pub has_reason: bool,
     /// Codes of the checks that see its effects, where only knowledge tells of them.
     pub explains: &'static [String],
+    /// Whether it is still happening.
+    pub activity: Activity,
 }
 
 /// What a finding names as its reason.
@@ -423,6 +428,7 @@ impl Finding {
             lacks: None,
             has_reason: false,
             explains: &[],
+            activity: Activity::Current,
         }
     }
 

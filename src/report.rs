@@ -29,7 +29,7 @@ use serde::{Deserialize, Serialize};
 
 pub use self::step::{Declaration, Location, Step};
 
-use crate::check::{FixKind, ObjectRef, Severity};
+use crate::check::{Activity, FixKind, ObjectRef, Severity};
 use crate::clean::{known, sentence};
 use crate::exit::Exit;
 use crate::lang::{Lang, Text};
@@ -280,6 +280,8 @@ pub struct Finding {
     /// The address of the page of its check; the command that prints it, where this build knows no address.
     pub page: String,
     pub severity: Severity,
+    /// Whether it is still happening. What is recovering or over has the severity `info`.
+    pub activity: Activity,
     #[schemars(with = "Option<String>")]
     pub since: Option<Timestamp>,
     pub summary: String,

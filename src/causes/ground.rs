@@ -4,13 +4,16 @@ use std::collections::{BTreeSet, HashMap};
 
 use super::because;
 use super::parts::Thing;
+use crate::activity::predates;
 use crate::check::outcome::{Outcome, Placed, Status};
 use crate::check::{Finding, ObjectRef, Severity};
 use crate::checks::refusal::refusal;
+use crate::facts::Facts;
 use crate::lang::Text;
 use crate::state::{Reach, State};
 
 pub(super) struct Ground<'g> {
+    facts: &'g Facts<'g>,
     pub findings: &'g [Placed],
     outcomes: HashMap<State, Vec<&'g Outcome>>,
     by_state: HashMap<State, Vec<usize>>,
@@ -20,8 +23,9 @@ pub(super) struct Ground<'g> {
 }
 
 impl<'g> Ground<'g> {
-    pub fn new(findings: &'g [Placed], outcomes: &'g [Outcome]) -> Self {
+    pub fn new(facts: &'g Facts<'g>, findings: &'g [Placed], outcomes: &'g [Outcome]) -> Self {
         let mut ground = Self {
+            facts,
             findings,
             outcomes: HashMap::new(),
             by_state: HashMap::new(),
@@ -60,7 +64,9 @@ impl<'g> Ground<'g> {
             return false;
         }
         let (cause, effect) = (&self.findings[cause], &self.findings[effect]);
-        cause.finding.severity > Severity::Info && cause.rank_in_tree() < effect.rank_in_tree()
+        cause.finding.severity > Severity::Info
+            && cause.rank_in_tree() < effect.rank_in_tree()
+            && !predates(self.facts, self.findings, effect, cause)
     }
 
     /// The workloads that the words of a finding name and that something is found about: `failed to complete job x`.

@@ -1,5 +1,6 @@
 //! What one check answers, and how well it could see.
 
+use crate::activity;
 use crate::check::{Answered, Area, Check, Finding};
 use crate::facts::{Fact, Facts, Gap, Select, Unknown, Why};
 use crate::lang::{Text, phrase};
@@ -48,7 +49,7 @@ pub(super) fn answer(facts: &Facts<'_>, check: &'static Check) -> (Outcome, Vec<
         flaws if flaws.is_empty() => outcome(Status::NotApplicable, Some(reason), vec![], &view),
         flaws => outcome(Status::Unknown, Some(unknown_reason(&flaws[0])), flaws, &view),
     };
-    match (check.run)(&view) {
+    match activity::run(check, &view) {
         Ok(Answered::NotApplicable(reason)) => (not_applicable(phrase(reason)), vec![]),
         Ok(Answered::Judged { findings, mut blind }) => {
             let flaws = view.flaws();

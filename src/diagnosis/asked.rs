@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::activity;
 use crate::check::{Answered, Check, Finding};
 use crate::facts::{Fact, Facts, Gap};
 use crate::reading::{self, Depth};
@@ -23,7 +24,7 @@ impl Asked {
     pub fn ask(&mut self, checks: &[&'static Check], facts: &Facts<'_>) -> Vec<(&'static Check, BTreeSet<Fact>)> {
         let open: Vec<&'static Check> =
             checks.iter().copied().filter(|check| !self.answers.contains_key(&id(check))).collect();
-        let answers = facts.in_parallel(&open, |facts, check| match (check.run)(facts) {
+        let answers = facts.in_parallel(&open, |facts, check| match activity::run(check, facts) {
             Err(Gap::Wanted(wanted)) => Err(wanted),
             Ok(Answered::Judged { findings, .. }) => Ok(findings),
             _ => Ok(Vec::new()),

@@ -20,7 +20,8 @@ use self::guards::refused;
 use super::journal::{Begun, Ended, Journal, Outcome, Trail, What};
 use super::object::Object;
 use super::{Act, Condition, Step};
-use crate::check::{Answered, Check};
+use crate::activity;
+use crate::check::{Activity, Answered, Check, Finding, FixKind};
 use crate::diagnosis::{ask, id};
 use crate::facts::live::{Live, Permission, Write};
 use crate::facts::{Cluster, Facts, Gap, Source, Why, kinds};
@@ -390,7 +391,7 @@ fn still_found(facts: &Facts<'_>, checks: &[&'static Check], ids: &[&str]) -> Re
     let mut left = Vec::new();
     let mut wanted = BTreeSet::new();
     for check in checks {
-        match (check.run)(facts) {
+        match activity::run(check, facts) {
             Err(Gap::Wanted(more)) => wanted.extend(more),
             Err(Gap::Unknown(unknown)) => left.push(format!("{} (cannot look: {})", check.code, unknown.why)),
             Err(Gap::NotInstalled(_) | Gap::NotOffered(_)) | Ok(Answered::NotApplicable(_)) => {
@@ -398,7 +399,9 @@ fn still_found(facts: &Facts<'_>, checks: &[&'static Check], ids: &[&str]) -> Re
                 left.extend((repaired == Some(check.code)).then(|| format!("{} (cannot look any more)", check.code)));
             }
             Ok(Answered::Judged { findings, blind }) => {
-                let found: Vec<String> = findings.iter().map(|finding| id(check, finding)).collect();
+                // What is over may still be what the fix is for: a crash report that is to be archived.
+                let counts = |it: &&Finding| it.activity == Activity::Current || it.remedy.fix == FixKind::Auto;
+                let found: Vec<String> = findings.iter().filter(counts).map(|finding| id(check, finding)).collect();
                 let still = found.iter().filter(|id| ids.contains(&id.as_str()));
                 let before = left.len();
                 left.extend(still.cloned());

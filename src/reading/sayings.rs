@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use jiff::SignedDuration;
 
 use super::{is_fault, is_routine, mounted, silence};
-use crate::check::{Evidence, Finding, ObjectRef};
+use crate::activity::{OperatorLog, of_event};
+use crate::check::{Activity, Evidence, Finding, ObjectRef};
 use crate::checks::csi::plugins;
 use crate::checks::opr::{OPERATOR, operator_log};
 use crate::checks::refusal::refusal;
@@ -210,7 +211,10 @@ fn events_of(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Saying>, Gap> 
     let about = events.iter().filter(|event| event.is_about(&object.kind, &object.namespace, &object.name));
     // That a container is started again says nothing about why.
     let about = about.filter(|event| event.reason != "BackOff");
-    Ok(about.map(|event| Saying::of(&Evidence::event(event))).collect())
+    gather(about.map(|event| {
+        let is_current = of_event(facts, event)? == Activity::Current;
+        Ok(is_current.then(|| Saying::of(&Evidence::event(event))).into_iter().collect())
+    }))
 }
 
 /// The lines of the last minutes before its end.
@@ -260,7 +264,7 @@ fn of_csi_operator(facts: &Facts<'_>) -> Result<Vec<Saying>, Gap> {
     }))
 }
 
-/// What the operator said about a resource of Rook, about a driver, or about anything that it makes. Of a Deployment it
+/// What the operator still says about a resource of Rook, about a driver, or about anything that it makes. Of a Deployment it
 /// speaks when it comes to it, which may be long ago.
 fn of_operator(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Saying>, Gap> {
     let (names, always) = match object.kind.as_str() {
@@ -275,7 +279,8 @@ fn of_operator(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Saying>, Gap
     let faults = lines.into_iter().filter(|line| line.text.contains(" E | ") || line.text.contains(" W | "));
     let said = faults.filter(|line| names.iter().any(|name| line.text.contains(name)));
     let ns = &facts.cluster()?.operator_ns;
-    Ok(said.map(|line| Saying::of(&Evidence::log(ns, &pod.name, OPERATOR, line))).collect())
+    let said = OperatorLog::new(facts, log).current(facts, said)?;
+    Ok(said.into_iter().map(|line| Saying::of(&Evidence::log(ns, &pod.name, OPERATOR, line))).collect())
 }
 
 /// `rook-ceph-osd-3` is `OSD 3 ` and `osd.3 `, too.

@@ -171,6 +171,7 @@ fn finding(diagnosis: &Diagnosis, at: usize, decided: &mut Decided, lang: Lang) 
         area: check.area.prefix().to_owned(),
         page: pages::place(check.code),
         severity: finding.severity,
+        activity: finding.activity,
         since: finding.since,
         summary: sentence(finding.summary.told(lang)),
         objects: finding.objects.iter().map(Object::of).collect(),

@@ -2,13 +2,14 @@
 
 use super::logs::said;
 use super::{MarkKind, Moment};
-use crate::check::{Evidence, Severity};
+use crate::check::{Activity, Evidence, Finding, Severity, Source};
 use crate::diagnosis::Placed;
 use crate::say;
 
 /// Findings that are context only tell of what is well.
 pub fn moments(findings: &[Placed]) -> Vec<Moment> {
-    let is_told = |placed: &Placed| placed.finding.severity > Severity::Info && !placed.check.about_sight;
+    let is_trouble = |it: &Finding| it.severity > Severity::Info || it.activity != Activity::Current;
+    let is_told = |placed: &Placed| is_trouble(&placed.finding) && !placed.check.about_sight;
     let told = findings.iter().enumerate().filter(|(_, placed)| is_told(placed));
     told.flat_map(|(at, placed)| of_finding(at, placed)).collect()
 }
@@ -28,7 +29,7 @@ fn of_finding(at: usize, placed: &Placed) -> Vec<Moment> {
 
 /// Events and lines of logs are quoted because they tell of trouble. A field only shows how things were then.
 fn quoted(evidence: &Evidence) -> Option<Moment> {
-    let kind = kind(&evidence.from);
+    let kind = kind(evidence);
     let what = match kind {
         MarkKind::Event | MarkKind::Log => say!("{}", said(&evidence.excerpt)),
         _ => say!("{} {}: {}", evidence.from, evidence.field, evidence.excerpt),
@@ -37,11 +38,10 @@ fn quoted(evidence: &Evidence) -> Option<Moment> {
     Some(Moment { quote: true, ..moment })
 }
 
-/// By the words with which evidence says where it is from.
-fn kind(from: &str) -> MarkKind {
-    match from.split(' ').next() {
-        Some("event") => MarkKind::Event,
-        Some("log") => MarkKind::Log,
-        _ => MarkKind::Finding,
+fn kind(evidence: &Evidence) -> MarkKind {
+    match evidence.source() {
+        Source::Event { .. } => MarkKind::Event,
+        Source::Log { .. } => MarkKind::Log,
+        Source::Ceph | Source::Object { .. } => MarkKind::Finding,
     }
 }

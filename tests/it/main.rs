@@ -45,6 +45,7 @@ mod properties;
 mod publish;
 mod rbac;
 mod reading;
+mod real;
 mod redaction;
 mod registry;
 mod release;

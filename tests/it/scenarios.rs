@@ -268,6 +268,7 @@ fn not_found(finds: &Finds, diagnosis: &Diagnosis) -> Option<String> {
         let text = text(placed);
         finds.id.as_ref().is_none_or(|id| *id == placed.id)
             && finds.severity.as_ref().is_none_or(|severity| severity == placed.finding.severity.word())
+            && finds.activity.is_none_or(|activity| activity == placed.finding.activity)
             && finds.says.iter().all(|said| text.contains(said.as_str()))
     };
     if of_code.any(is_it) {

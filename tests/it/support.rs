@@ -146,6 +146,8 @@ pub struct Finds {
     #[serde(default)]
     pub severity: Option<String>,
     #[serde(default)]
+    pub activity: Option<rookdoctor::check::Activity>,
+    #[serde(default)]
     pub says: Vec<String>,
 }
 

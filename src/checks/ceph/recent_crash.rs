@@ -3,8 +3,9 @@ use std::collections::BTreeMap;
 use jiff::{SignedDuration, Timestamp};
 
 use super::{ceph_command, raised, toned};
+use crate::activity::of_crashes;
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::check::{Activity, Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::{Facts, Gap, Settled};
 use crate::say;
 use crate::shell::Command;
@@ -12,7 +13,8 @@ use crate::shell::Command;
 check! {
     /// # What it looks at
     /// The health codes RECENT_CRASH and RECENT_MGR_MODULE_CRASH: crash reports of the last two weeks that nobody has
-    /// archived, by daemon, and when the newest was written.
+    /// archived, by daemon, and when the newest was written. Crashes are over once the daemon is Ready in a new pod, or
+    /// its crash loop has stopped.
     ///
     /// # Why it matters
     /// A crash within the last day may be happening still. An older one of a daemon that has been well since is only
@@ -86,6 +88,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let finding = Finding::new(severity, object.clone(), summary, remedy).detail(format!("{code} {daemon}"));
             let error = if of_module { module_error(facts, daemon)? } else { None };
             let place = (daemon != UNIDENTIFIED).then(|| Place::Daemon(daemon.to_owned()));
+            let mut times: Vec<Timestamp> = crashes.iter().filter_map(|crash| crash.at).collect();
+            times.sort();
+            let activity = match &place {
+                _ if old => Activity::Over,
+                Some(place) if timed && !cluster.external => of_crashes(facts, place, &times)?,
+                _ => Activity::Current,
+            };
+            let finding = Finding { activity, ..finding };
             findings.push(finding.at(place).since(last).evidence(error).evidence(quotes));
         }
     }

@@ -6,6 +6,7 @@ use super::{
     about, by_hand, ceph_classes, class_objects, driver_object, filesystem, grouped, is_ceph_driver, is_young,
     kernel_client, mount_options, name_some, old_address, used_twice, way,
 };
+use crate::activity::is_definite;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::facts::tables::{AttachmentRow, VolumeRow};
@@ -97,7 +98,8 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
     for ((_, events), found) in pods.seen {
         let Some((pod, volumes)) = found else { continue };
         // While the driver's plugin starts, after a boot or in a roll-out, the first tries fail.
-        if is_young(facts, events.iter().filter_map(|event| event.first_seen()).min()) {
+        let first = events.iter().filter_map(|event| event.first_seen()).min();
+        if is_young(facts, first) && !events.iter().any(|event| is_definite(event)) {
             continue;
         }
         let cause = events.iter().map(|event| Cause::of(&event.message)).min().unwrap_or(Cause::Other);

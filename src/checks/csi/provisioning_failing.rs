@@ -5,6 +5,7 @@ use super::{
     about, ceph_classes, claim_place, class_missing, class_objects, copied, driver_object, filesystem, is_young,
     name_some, old_provisioner, pool_tags, way,
 };
+use crate::activity::is_definite;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::refusal::refusal;
@@ -57,7 +58,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let opened = facts.each(names, |facts, name| claims_named(facts, name))?;
     let claims = opened.seen.iter().flat_map(|(_, claims)| claims.iter());
     let waiting = claims.filter_map(|claim| Some((claim, *classes.get(claim.spec.storage_class_name.as_str())?)));
-    let waiting = waiting.filter(|(claim, class)| is_waiting(facts, claim, class));
+    let waiting = waiting.filter(|(claim, class)| is_waiting(claim, class));
     let read = facts.each(waiting, |facts, (claim, _)| {
         let about = format!("involvedObject.kind=PersistentVolumeClaim,involvedObject.name={}", claim.metadata.name);
         facts.list::<Event>(Some(&claim.metadata.namespace), Select::field(about))
@@ -65,6 +66,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // Claims of one driver that fail for one reason share a finding.
     let mut groups: BTreeMap<(&str, Option<Cause>), Vec<Waiting<'_>>> = BTreeMap::new();
     for ((claim, class), events) in read.seen {
+        if is_young(facts, claim.metadata.creation_timestamp) && !failures(events).any(is_definite) {
+            continue;
+        }
         let cause = failures(events).map(|event| Cause::of(&event.message)).min();
         groups.entry((&class.provisioner, cause)).or_default().push(Waiting { claim, class, events });
     }
@@ -100,11 +104,11 @@ pub(super) fn claims_named<'s>(facts: &Facts<'s>, name: &str) -> Result<&'s [Cla
     facts.list(None, Select::field(format!("metadata.name={name}")))
 }
 
-fn is_waiting(facts: &Facts<'_>, claim: &Claim, class: &StorageClass) -> bool {
+fn is_waiting(claim: &Claim, class: &StorageClass) -> bool {
     let waits_for_pod = class.volume_binding_mode == "WaitForFirstConsumer"
         && !claim.metadata.annotations.contains_key("volume.kubernetes.io/selected-node");
     let gone = claim.metadata.deletion_timestamp.is_some();
-    claim.status.phase == "Pending" && !waits_for_pod && !gone && !is_young(facts, claim.metadata.creation_timestamp)
+    claim.status.phase == "Pending" && !waits_for_pod && !gone
 }
 
 fn failures(events: &[Event]) -> impl Iterator<Item = &Event> {

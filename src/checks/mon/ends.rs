@@ -3,6 +3,7 @@
 use jiff::SignedDuration;
 
 use super::{Mon, deployment, mons};
+use crate::activity::is_blocked;
 use crate::check::Evidence;
 use crate::checks::opr::older;
 use crate::facts::{Each, Facts, Gap};
@@ -22,8 +23,13 @@ pub(super) fn failed<'s>(facts: &Facts<'s>) -> Result<Each<&'s str, Failed<'s>>,
     let ns = facts.cluster()?.ns.as_str();
     let suspects = mons(facts)?.into_iter().filter(|mon| !mon.pod.is_well() && mon.pod.placed);
     let Each { seen, blind } = facts.each(suspects, |facts, mon| facts.pod(ns, &mon.pod.name))?;
-    let failed = seen.into_iter().filter(|(_, pod)| has_failed(facts, pod));
-    Ok(Each { seen: failed.map(|(mon, pod)| (mon.id, Failed { mon, pod })).collect(), blind })
+    let mut failed = Vec::new();
+    for (mon, pod) in seen {
+        if has_failed(facts, pod) || is_blocked(facts, mon.pod)? {
+            failed.push((mon.id, Failed { mon, pod }));
+        }
+    }
+    Ok(Each { seen: failed, blind })
 }
 
 /// The monitors that failed with one of these texts as their last words.

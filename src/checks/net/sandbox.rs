@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use jiff::{SignedDuration, Timestamp};
 
 use super::{STARTING, daemon_place};
+use crate::activity::is_definite;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Settled, Unknown, both, kinds};
 use crate::knowledge::Step;
@@ -195,7 +196,7 @@ pub(crate) fn failures<'s>(facts: &Facts<'s>) -> Result<Failures<'s>, Gap> {
 /// A failure that a second try repairs is not one.
 fn is_stuck(event: &Event, pod: &Pod, now: Timestamp) -> bool {
     let uid = &event.involved_object.uid;
-    pod.unready_since().is_none_or(|since| now.duration_since(since) >= STARTING)
+    (pod.unready_since().is_none_or(|since| now.duration_since(since) >= STARTING) || is_definite(event))
         && (uid.is_empty() || pod.metadata.uid == *uid)
         && pod.metadata.deletion_timestamp.is_none()
         && !pod.is_ready()

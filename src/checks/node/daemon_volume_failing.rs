@@ -3,6 +3,7 @@ use std::collections::BTreeMap;
 use jiff::SignedDuration;
 
 use super::{daemon_of, rook_pods};
+use crate::activity::is_definite;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::csi::is_ceph_driver;
@@ -53,13 +54,14 @@ struct Waiting<'s> {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let pods = rook_pods(facts)?;
     let mut blind = pods.blind;
-    let suspects: Vec<&PodRow> = pods.rows.into_iter().filter(|row| row.is_starting() && !row.is_new()).collect();
+    let suspects: Vec<&PodRow> = pods.rows.into_iter().filter(|row| row.is_starting()).collect();
     if suspects.is_empty() {
         return Ok(Answered::passed().blind(blind));
     }
     let events = known(facts.cluster_events().settled()?, &mut blind).unwrap_or_default();
     let told = suspects.into_iter().flat_map(|row| {
         let about = events.iter().filter(|event| event.is_about("Pod", &row.ns, &row.name));
+        let about = about.filter(|event| !row.is_new() || is_definite(event));
         about.filter_map(move |event| Some((row, event, volume(facts, event)?)))
     });
     let opened = facts.each(told, |facts, (row, _, volume)| claim_of(facts, row, volume))?;

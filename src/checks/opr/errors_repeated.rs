@@ -4,6 +4,7 @@ use jiff::SignedDuration;
 
 use super::failures::{CONFLICT, innermost, still_failing};
 use super::{OPERATOR, failed_modules, older, operator_log, operator_object};
+use crate::activity::OperatorLog;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy};
 use crate::facts::{Facts, Gap, LogLine, Settled, known};
@@ -13,7 +14,9 @@ use crate::say;
 check! {
     /// # What it looks at
     /// Errors that the operator's log repeats: the same one four times or more within its last hours, the last of them
-    /// not older than half an hour. And modules of the mgr that it could not set up, of which it says so once. Errors about a resource that OPR004 names, those that say that Ceph is silent, and the
+    /// not older than half an hour, and the first older than 90 seconds. Once its retries have stopped, it is over. And
+    /// modules of the mgr that it could not set up, of which it says so once. Errors about a resource that OPR004 names,
+    /// those that say that Ceph is silent, and the
     /// usual ones of a healthy cluster do not count.
     ///
     /// # Why it matters
@@ -38,6 +41,8 @@ const ELSEWHERE: &[&str] =
     &[CONFLICT, failed_modules::FAILED, "timed out", "failed to get ceph status", "deadline exceeded"];
 /// So many times the same is no accident.
 const OFTEN: usize = 4;
+/// The first retries come within milliseconds: an error that is younger than this may be one moment's.
+const BURST: SignedDuration = SignedDuration::from_secs(90);
 /// The longest time between two tries is under seventeen minutes.
 const RETRIED: SignedDuration = SignedDuration::from_mins(30);
 
@@ -54,11 +59,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             rows.entry(shape(error)).or_default().push(line);
         }
     }
-    let is_current = |row: &&Vec<&LogLine>| {
-        let last = row.last().and_then(|line| line.at);
-        row.len() >= OFTEN && last.is_some() && !older(facts, last, RETRIED)
+    let repeats = |row: &Vec<&LogLine>| {
+        let (first, last) = (row.first().and_then(|line| line.at), row.last().and_then(|line| line.at));
+        row.len() >= OFTEN && older(facts, first, BURST) && last.is_some() && !older(facts, last, RETRIED)
     };
-    let mut rows: Vec<Vec<&LogLine>> = rows.values().filter(is_current).cloned().collect();
+    let mut rows: Vec<Vec<&LogLine>> = rows.into_values().filter(repeats).collect();
     rows.retain(|row| row.last().is_some_and(|line| !knowledge::all().is_normal(&line.text)));
     if rows.is_empty() {
         return Ok(Answered::judged(modules).blind(blind));
@@ -67,6 +72,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let told = still_failing(facts, events)?;
     let is_told = |line: &LogLine| told.iter().any(|said| said.words.contains(innermost(&line.text)));
     rows.retain(|row| !row.last().is_some_and(|line| is_told(line)));
+    // Errors that have stopped are reported only where there is no other.
+    let lasts = rows.iter().filter_map(|row| row.last().copied());
+    let aside = facts.fresh();
+    let current = OperatorLog::new(&aside, log).current(&aside, lasts)?;
+    let is_current = |line: &&LogLine| current.iter().any(|it| std::ptr::eq(*it, *line));
+    rows.retain(|row| current.is_empty() || row.last().is_some_and(is_current));
     // What began first may well be behind the others.
     rows.sort_by_key(|row| row.first().and_then(|line| line.at));
     let Some(last) = rows.first().and_then(|row| row.last()) else { return Ok(Answered::judged(modules).blind(blind)) };

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{OsdPods, by_osd, crush_name};
+use crate::activity::is_blocked;
 use crate::facts::{Facts, Gap, Settled, Unknown, both, known};
 use crate::objects::ceph::{OsdTree, Status, TreeNode};
 
@@ -14,6 +15,8 @@ pub(super) struct Lost<'s> {
     pub pods: Option<OsdPods<'s>>,
     /// Its node; the CRUSH host of an OSD that lives elsewhere; empty if unknown.
     pub host: String,
+    /// The Events of its new pod hold an error that waiting does not end.
+    is_blocked: bool,
 }
 
 impl Lost<'_> {
@@ -27,10 +30,11 @@ impl Lost<'_> {
         let calm = ["Running", "Pending", "ContainerCreating", "PodInitializing", "Terminating"];
         self.pods.as_ref().is_some_and(|pods| {
             let new = pods.rows.iter().any(|row| row.is_new() && row.restarts == 0);
-            new && pods.rows.iter().all(|row| {
-                calm.contains(&row.status.as_str())
-                    || row.status.strip_prefix("Init:").is_some_and(|at| at.contains('/'))
-            })
+            new && !self.is_blocked
+                && pods.rows.iter().all(|row| {
+                    calm.contains(&row.status.as_str())
+                        || row.status.strip_prefix("Init:").is_some_and(|at| at.contains('/'))
+                })
         })
     }
 
@@ -66,6 +70,11 @@ pub(super) fn look<'s>(facts: &Facts<'s>) -> Result<Sight<'s>, Gap> {
     let mut sight = Sight { lost: Vec::new(), pods, status, tree, blind };
     sight.find();
     sight.find_hosts(facts)?;
+    for osd in sight.lost.iter_mut().filter(|osd| osd.is_starting()) {
+        for row in osd.pods.iter().flat_map(|pods| pods.rows.iter()) {
+            osd.is_blocked |= is_blocked(facts, row)?;
+        }
+    }
     Ok(sight)
 }
 
@@ -79,7 +88,7 @@ impl<'s> Sight<'s> {
             let pods = self.pods.get(&id).cloned();
             let by_pod = pods.as_ref().and_then(OsdPods::node);
             let host = by_pod.or_else(|| self.tree?.host_of(id)).unwrap_or_default().to_owned();
-            Lost { id, ceph: ceph.get(&id).copied(), pods, host }
+            Lost { id, ceph: ceph.get(&id).copied(), pods, host, is_blocked: false }
         });
         self.lost = lost.filter(|osd| !osd.is_retired()).collect();
     }

@@ -3,6 +3,8 @@
 use jiff::SignedDuration;
 
 use super::Held;
+use crate::activity;
+use crate::check::Activity;
 use crate::check::Answered;
 use crate::checks::net::address_leak::{leaks, sight};
 use crate::checks::net::storage_networks;
@@ -211,11 +213,12 @@ pub(super) fn leaked(facts: &Facts<'_>, sights: &[String]) -> Result<Held, Gap> 
 /// A check that cannot look has not passed.
 pub(super) fn passes(facts: &Facts<'_>, code: &str, object: Option<&str>) -> Result<Held, Gap> {
     let Ok(check) = lookup::check(code) else { return Ok(Held::No(say!("this version has no check {}", code))) };
-    let (findings, blind) = match (check.run)(facts) {
+    let (mut findings, blind) = match activity::run(check, facts) {
         Ok(Answered::NotApplicable(_)) | Err(Gap::NotInstalled(_) | Gap::NotOffered(_)) => return Ok(Held::Yes),
         Ok(Answered::Judged { findings, blind }) => (findings, blind),
         Err(gap) => return Err(gap),
     };
+    findings.retain(|finding| finding.activity == Activity::Current);
     let about = |object: &str| findings.iter().find(|it| it.objects.iter().any(|other| other.to_string() == object));
     let found = object.map_or_else(|| findings.first(), about);
     match (found, blind.into_iter().next()) {

@@ -17,6 +17,7 @@ pub fn report(told: &[Told<'_>]) -> Report {
         name: "name".into(),
         area: code.trim_end_matches(|c: char| c.is_ascii_digit()).to_owned(),
         page: crate::pages::place(code),
+        activity: crate::check::Activity::Current,
         severity: *severity,
         since: None,
         summary: format!("finding {at}"),

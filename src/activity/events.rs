@@ -1,0 +1,50 @@
+//! Events, and what has happened to their objects since.
+
+use jiff::Timestamp;
+
+use super::quorum;
+use crate::check::Activity;
+use crate::facts::{Facts, Gap, Select, optional};
+use crate::objects::kube::{Event, Pod};
+
+/// A warning is over when its pod has since become Ready or was replaced, or its resource has been reconciled.
+pub(crate) fn of_event(facts: &Facts<'_>, event: &Event) -> Result<Activity, Gap> {
+    let about = &event.involved_object;
+    let Some(at) = event.last_seen() else { return Ok(Activity::Current) };
+    if about.kind.starts_with("Ceph") {
+        return of_reconcile_error(facts, &about.kind, &about.name, &event.message, at);
+    }
+    if about.kind != "Pod" {
+        return Ok(Activity::Current);
+    }
+    let Some(Some(pod)) = optional(facts.object::<Pod>(&about.namespace, &about.name))? else {
+        return Ok(Activity::Current);
+    };
+    let is_replaced = !about.uid.is_empty() && !pod.metadata.uid.is_empty() && about.uid != pod.metadata.uid;
+    let is_past = match event.reason.as_str() {
+        "FailedScheduling" => !pod.spec.node_name.is_empty(),
+        // The kubelet mounts the volumes before it creates the sandbox. Mounts are repeated, to refresh ConfigMaps.
+        "FailedCreatePodSandBox" | "FailedAttachVolume" => pod.has_sandbox(),
+        // A probe that kills a container explains its restarts, although it is Ready in between.
+        "Unhealthy" => false,
+        _ => pod.ready_since().is_some_and(|since| since > at),
+    };
+    Ok(if is_replaced || is_past { Activity::Over } else { Activity::Current })
+}
+
+/// An error of the operator about one of Rook's resources.
+pub(super) fn of_reconcile_error(
+    facts: &Facts<'_>,
+    kind: &str,
+    name: &str,
+    error: &str,
+    at: Timestamp,
+) -> Result<Activity, Gap> {
+    let ns = facts.cluster()?.ns.as_str();
+    let successes = optional(facts.list::<Event>(Some(ns), Select::field("reason=ReconcileSucceeded")))?;
+    let is_later = |event: &Event| event.is_about(kind, "", name) && event.last_seen() > Some(at);
+    if successes.unwrap_or_default().iter().any(is_later) {
+        return Ok(Activity::Over);
+    }
+    quorum::of_error(facts, error, at)
+}

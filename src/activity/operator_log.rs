@@ -1,0 +1,119 @@
+//! The operator's log: which of its warnings and errors still hold.
+
+use std::collections::HashMap;
+
+use jiff::Timestamp;
+
+use super::{events, quorum, retries};
+use crate::check::Activity;
+use crate::facts::{Facts, Gap, Log, LogLine};
+
+pub(super) const CONTAINER: &str = "rook-ceph-operator";
+
+const RECONCILE_BEGINS: &str = "reconciling ceph cluster";
+const RECONCILE_ENDS: &str = "done reconciling ceph cluster";
+/// Loggers of the steps that every reconcile of the CephCluster takes.
+const STEPS: &[&str] =
+    &["op-mon:", "op-mgr:", "op-osd:", "op-config:", "cluster-controller:", "ceph-cluster-controller:"];
+
+/// An index of the log, for many questions.
+pub(crate) struct OperatorLog {
+    /// When each warning or error was logged, in order.
+    occurrences: HashMap<String, Vec<Timestamp>>,
+    /// When the last reconcile of the CephCluster that succeeded began.
+    reconciled: Option<Timestamp>,
+    /// The last sign of life. An operator that hangs has not stopped failing.
+    alive: Option<Timestamp>,
+}
+
+impl OperatorLog {
+    pub fn new(facts: &Facts<'_>, log: &Log) -> Self {
+        let mut occurrences: HashMap<String, Vec<Timestamp>> = HashMap::new();
+        let (mut began, mut reconciled) = (None, None);
+        for line in &log.lines {
+            if let Some((message, at)) = complaint(&line.text).zip(line.at) {
+                occurrences.entry(shape(message)).or_default().push(at);
+            } else if line.text.contains(RECONCILE_ENDS) {
+                reconciled = began.or(reconciled);
+            } else if line.text.contains(RECONCILE_BEGINS) {
+                began = line.at;
+            }
+        }
+        // With several clusters, it may have been another one's reconcile.
+        let is_alone = facts.ceph_clusters().is_ok_and(|clusters| clusters.len() == 1);
+        let checked = facts.ceph_cluster().ok().and_then(|cluster| cluster.status.ceph.last_checked.parse().ok());
+        let alive = log.lines.iter().rev().find_map(|line| line.at).max(checked);
+        Self { occurrences, reconciled: reconciled.filter(|_| is_alone), alive }
+    }
+
+    /// Those of these lines that still hold.
+    pub fn current<'l>(
+        &self,
+        facts: &Facts<'_>,
+        lines: impl IntoIterator<Item = &'l LogLine>,
+    ) -> Result<Vec<&'l LogLine>, Gap> {
+        let mut current = Vec::new();
+        for line in lines {
+            let activity = line.at.map_or(Ok(Activity::Current), |at| self.activity(facts, &line.text, at))?;
+            current.extend((activity == Activity::Current).then_some(line));
+        }
+        Ok(current)
+    }
+
+    /// Of a line that was logged at this time. Its last repetition decides.
+    pub(super) fn activity(&self, facts: &Facts<'_>, line: &str, at: Timestamp) -> Result<Activity, Gap> {
+        let Some(message) = complaint(line) else { return Ok(Activity::Current) };
+        let times = self.occurrences.get(&shape(message)).map_or(&[][..], Vec::as_slice);
+        let last = times.last().copied().unwrap_or(at);
+        let has_succeeded = STEPS.iter().any(|step| message.starts_with(step)) && self.reconciled > Some(last);
+        if has_succeeded || self.alive.is_some_and(|alive| retries::have_stopped(times, alive)) {
+            return Ok(Activity::Over);
+        }
+        match failed_resource(message) {
+            Some((kind, name)) => events::of_reconcile_error(facts, kind, name, message, last),
+            None => quorum::of_error(facts, message, last),
+        }
+    }
+}
+
+/// The message of a warning or an error, in Rook's format or in that of Kubernetes' libraries.
+fn complaint(line: &str) -> Option<&str> {
+    let is_klog = line.starts_with(['E', 'W']) && line[1..].starts_with(|c: char| c.is_ascii_digit());
+    let of_klog = || is_klog.then(|| line.split_once("] ")).flatten();
+    line.split_once(" E | ").or_else(|| line.split_once(" W | ")).or_else(of_klog).map(|(_, message)| message)
+}
+
+/// A message without the times, addresses and hashes that differ from try to try. Small numbers name an OSD, and stay.
+fn shape(message: &str) -> String {
+    const WORDS: usize = 48;
+    let is_stable = |word: &&str| word.bytes().filter(u8::is_ascii_digit).count() < 4;
+    message.split_whitespace().filter(is_stable).take(WORDS).collect::<Vec<_>>().join(" ")
+}
+
+/// Kind and name in `failed to reconcile CephBlockPool "rook-ceph/fast"`.
+fn failed_resource(message: &str) -> Option<(&str, &str)> {
+    let (kind, rest) = message.split_once("failed to reconcile ")?.1.split_once(" \"")?;
+    let (_, name) = rest.split_once('"')?.0.split_once('/')?;
+    (kind.starts_with("Ceph") && !kind.contains(' ')).then_some((kind, name))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn retries_share_a_shape_and_osds_do_not() {
+        let of = |line: &str| complaint(line).map(shape);
+        let dial = |port: u32| of(&format!("E0711 07:13:43 1 reflector.go:204] read tcp 10.0.0.1:{port}: reset"));
+        assert_eq!(dial(40_001), dial(51_234));
+        assert_eq!(of("2026-01-01 07:13:43.1 W | op-osd: OSD 1 is down").as_deref(), Some("op-osd: OSD 1 is down"));
+        assert_eq!(of("2026-01-01 07:13:43.1 I | op-osd: OSD 1 is down"), None);
+    }
+
+    #[test]
+    fn a_failed_reconcile_names_its_resource() {
+        let line = r#"ceph-block-pool-controller: failed to reconcile CephBlockPool "storage/fast". failed to create"#;
+        assert_eq!(failed_resource(line), Some(("CephBlockPool", "fast")));
+        assert_eq!(failed_resource(r#"nodedaemon: failed to reconcile the node "a/b""#), None);
+    }
+}

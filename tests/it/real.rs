@@ -1,0 +1,84 @@
+//! Captures of a real cluster, with its history. `docs/game-day.md` says how they are made.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use serde::Deserialize;
+use serde_json::Value;
+
+use crate::cli::program;
+use crate::support;
+
+/// What was true when a capture was taken.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Truth {
+    truth: String,
+    /// The codes of all root causes, in order.
+    roots: Vec<String>,
+    /// Codes of findings that are there, and not current.
+    #[serde(default)]
+    past: Vec<String>,
+    /// Words that no warning may contain.
+    #[serde(default)]
+    never: Vec<String>,
+}
+
+fn directory() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/real")
+}
+
+fn truths() -> BTreeMap<String, Truth> {
+    serde_saphyr::from_str(&fs::read_to_string(directory().join("expect.yaml")).unwrap()).unwrap()
+}
+
+fn diagnose(name: &str, flags: &[&str]) -> (Option<i32>, String) {
+    let capture = directory().join(format!("{name}.tar.gz"));
+    // The lab has no CSI: in some captures its operator is scaled to 0.
+    let output = program().arg("--bundle").arg(capture).args(["--skip", "CSI019"]).args(flags).output().unwrap();
+    (output.status.code(), String::from_utf8(output.stdout).unwrap())
+}
+
+fn mistakes(name: &str, truth: &Truth) -> Vec<String> {
+    let (status, report) = diagnose(name, &["-o", "json"]);
+    let report: Value = serde_json::from_str(&report).unwrap();
+    let findings = report["findings"].as_array().unwrap();
+    let mut mistakes = Vec::new();
+    let ids = report["rootCauses"].as_array().unwrap().iter().map(|id| id.as_str().unwrap());
+    let roots: Vec<&str> = ids.filter_map(|id| id.split('/').next()).collect();
+    if roots != truth.roots || (status == Some(0)) != truth.roots.is_empty() {
+        mistakes.push(format!("root causes {roots:?}, exit status {status:?}"));
+    }
+    let is_past = |code: &&String| findings.iter().any(|it| it["code"] == **code && it["activity"] != "current");
+    mistakes.extend(truth.past.iter().filter(|code| !is_past(code)).map(|code| format!("{code} is not past")));
+    let warnings = findings.iter().filter(|it| it["severity"] != "info").map(|it| it["summary"].as_str().unwrap());
+    mistakes.extend(warnings.filter(|it| truth.never.iter().any(|words| it.contains(words))).map(str::to_owned));
+    mistakes.into_iter().map(|mistake| format!("{name} ({}): {mistake}", truth.truth)).collect()
+}
+
+#[test]
+fn real_captures_are_diagnosed_as_they_were() {
+    let truths: Vec<(String, Truth)> = truths().into_iter().collect();
+    let mistakes = support::in_parallel(&truths, |(name, truth)| mistakes(name, truth)).concat();
+    assert!(mistakes.is_empty(), "{}", mistakes.join("\n"));
+}
+
+#[test]
+fn every_real_capture_has_its_truth() {
+    let files = fs::read_dir(directory()).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
+    let captures: BTreeSet<String> = files.filter_map(|file| Some(file.strip_suffix(".tar.gz")?.to_owned())).collect();
+    assert_eq!(captures, truths().into_keys().collect());
+}
+
+#[test]
+fn errors_that_are_over_are_in_the_timeline_and_not_on_the_screen() {
+    const ERROR: &str = "failed to get osd metadata";
+    let (_, screen) = diagnose("healthy-after-install", &[]);
+    assert!(!screen.contains("OPR014") && !screen.contains(ERROR), "{screen}");
+    let (status, report) = diagnose("healthy-after-install", &["--timeline", "-o", "json"]);
+    let report: Value = serde_json::from_str(&report).unwrap();
+    let entries = report["timeline"]["entries"].as_array().unwrap();
+    let is_it = |entry: &Value| entry["what"].as_str().is_some_and(|it| it.starts_with("over: ") && it.contains(ERROR));
+    assert!(status == Some(0) && entries.iter().any(is_it), "{entries:#?}");
+}

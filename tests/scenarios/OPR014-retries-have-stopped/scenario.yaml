@@ -1,0 +1,14 @@
+about: The operator failed five times in its first seconds, and not in the twelve minutes since.
+base: healthy-classic-podnet
+write:
+  namespaces/rook-ceph/pods/rook-ceph-operator-bckfdbzfs-6v7rf/rook-ceph-operator/rook-ceph-operator/logs/current.log: |
+    2024-07-09T07:40:00.000Z 2024-07-09 07:40:00.000000 E | disruption: failed to get OSD status: failed to get osd metadata: exit status 1
+    2024-07-09T07:40:01.000Z 2024-07-09 07:40:01.000000 E | disruption: failed to get OSD status: failed to get osd metadata: exit status 1
+    2024-07-09T07:40:02.000Z 2024-07-09 07:40:02.000000 E | disruption: failed to get OSD status: failed to get osd metadata: exit status 1
+    2024-07-09T07:40:04.000Z 2024-07-09 07:40:04.000000 E | disruption: failed to get OSD status: failed to get osd metadata: exit status 1
+    2024-07-09T07:40:08.000Z 2024-07-09 07:40:08.000000 E | disruption: failed to get OSD status: failed to get osd metadata: exit status 1
+expect:
+  verdict: healthy
+  finds:
+    - {code: OPR014, severity: info, activity: over}
+  roots: []
