@@ -23,6 +23,7 @@ class Cluster:
         pinned = directory / 'kubeconfig'
         pinned.write_text(config.stdout)
         self.env = {**os.environ, 'KUBECONFIG': str(pinned)}
+        self.id = self.require_disposable()
 
     def kubectl(self, *words):
         """The JSON that the command prints, or None if it fails."""
@@ -33,12 +34,14 @@ class Cluster:
             return None
 
     def require_disposable(self):
+        """Returns what tells this cluster from others."""
         namespace = self.kubectl('get', 'namespace', 'kube-system', '-o', 'json')
         if namespace is None:
             raise Refused('the cluster does not answer: check --kubeconfig')
         if namespace['metadata'].get('labels', {}).get(DISPOSABLE) != 'true':
             raise Refused('this cluster is not marked as disposable, and a game day destroys data. If you can throw it away:\n'
                           f'  kubectl label namespace kube-system {DISPOSABLE}=true')
+        return namespace['metadata']['uid']
 
     def items(self, *words):
         return (self.kubectl('get', *words, '-o', 'json') or {}).get('items', [])

@@ -28,10 +28,10 @@ remember() { echo "$2" >"$SCRATCH/$1"; }
 recall() { cat "$SCRATCH/$1"; }
 
 # What a fault leaves out
-requires=() codes=() says='' wait=60
+requires=() codes=() says='' never='' wait=60
 is_fixed() { true; }
 clean_up() { true; }
-describe() { printf '%s\n' "${requires[*]}" "${codes[*]}" "$says" "$wait"; }
+describe() { printf '%s\n' "${requires[*]}" "${codes[*]}" "$says" "$never" "$wait"; }
 
 . "$1"
 "$2"

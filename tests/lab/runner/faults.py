@@ -19,7 +19,7 @@ class Fault:
         described = subprocess.run(self.command('describe'), env=env, capture_output=True, text=True)
         if described.returncode:
             raise Refused(f'cannot read {DIRECTORY / name}: {described.stderr.strip()}')
-        requires, codes, self.says, wait = described.stdout.splitlines()
+        requires, codes, self.says, self.never, wait = described.stdout.splitlines()
         self.requires, self.codes, self.wait = set(requires.split()), codes.split(), int(wait)
 
     def command(self, function):
@@ -35,7 +35,8 @@ class Fault:
 
     def is_named_by(self, finding):
         """Only the code and the summary count: they are the headline."""
-        return (not self.codes or finding['code'] in self.codes) and bool(re.search(self.says, finding['summary'], re.I))
+        has = lambda pattern: bool(re.search(pattern, finding['summary'], re.I))
+        return (not self.codes or finding['code'] in self.codes) and has(self.says) and not (self.never and has(self.never))
 
     def judge(self, roots):
         if 'no-fault' in self.requires:
