@@ -22,7 +22,6 @@ use serde_json::{Value, json};
 use crate::cli;
 use crate::fixes::{Bed, heal};
 use crate::rbac::{needs, rights};
-use crate::support;
 
 const STALE: &str = "story5-kubeovn-after-reboot";
 const LEASE: &str = "kubectl-rookdoctor-fix";
@@ -254,6 +253,21 @@ fn a_fix_that_does_not_help_is_taken_back_and_the_last() {
     let told = guard_until(&bed, "CEPH002", Word::Stopped);
     assert!(told.last().unwrap().text.contains("no other is made until that is over"), "{told:?}");
     assert_eq!(changes(&bed).len(), 2);
+}
+
+#[test]
+fn a_fix_that_removed_its_fault_stays_although_a_consequence_lingers() {
+    let bed = Bed::of(STALE);
+    bed.double.on("DELETE /api/v1/namespaces/kube-system/pods/ovs-ovn-*", |cluster| {
+        heal::pods(cluster, |pod| {
+            pod["spec"]["nodeName"] == "ash-w2" && pod["metadata"]["name"] != "vpc-nat-gw-edge-0"
+        });
+        heal::events(cluster);
+        heal::ceph(cluster, "rook-ceph");
+    });
+    let told = guard_until(&bed, "OVN007", Word::Fixed);
+    assert!(told.iter().any(|it| it.what == Word::Fixed && it.text.contains("still found: OVN006")), "{told:?}");
+    assert!(told.iter().all(|it| it.what != Word::Stopped), "{told:?}");
 }
 
 /// What may be left to the guard is told ahead, and is so of the plan that was applied: the only one in this journal.
