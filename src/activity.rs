@@ -9,8 +9,13 @@ mod definite;
 mod events;
 mod onset;
 mod operator_log;
+mod permissions;
 mod quorum;
 mod retries;
+
+use std::collections::BTreeSet;
+
+use jiff::{SignedDuration, Timestamp};
 
 use crate::check::{Activity, Answered, Check, Evidence, Finding, FixKind, Remedy, Severity, Source};
 use crate::facts::{Facts, Gap};
@@ -22,6 +27,9 @@ pub(crate) use events::of_event;
 pub(crate) use onset::predates;
 pub(crate) use operator_log::OperatorLog;
 
+/// The operator checks Ceph every minute, and retries most reconciles within this time.
+const CATCHES_UP: SignedDuration = SignedDuration::from_mins(5);
+
 /// Runs a check, and marks the findings that are not current. These become information: they explain nothing, and count
 /// for neither verdict nor exit status.
 pub(crate) fn run(check: &Check, facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -31,7 +39,7 @@ pub(crate) fn run(check: &Check, facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     // These reads are not the check's: it is not blind without them.
     let facts = facts.fresh();
-    let (mut judged, mut wanted) = (Vec::new(), std::collections::BTreeSet::new());
+    let (mut judged, mut wanted) = (Vec::new(), BTreeSet::new());
     for finding in findings {
         match of_finding(&facts, check, &finding) {
             Ok(activity) => judged.push(marked(finding, activity)),
@@ -75,10 +83,15 @@ fn of_evidence(facts: &Facts<'_>, evidence: &Evidence) -> Result<Activity, Gap> 
         }
         // The operator rewrites the status only at its next check or reconcile.
         Source::Object { kind } if kind.starts_with("Ceph") && evidence.field.starts_with("status.") => {
-            quorum::of_error(facts, &evidence.excerpt, at)
+            of_error(facts, &evidence.excerpt, at)
         }
         _ => Ok(Activity::Current),
     }
+}
+
+/// An error of the operator that it has not retried yet: what it complains of may have been repaired since.
+fn of_error(facts: &Facts<'_>, error: &str, at: Timestamp) -> Result<Activity, Gap> {
+    Ok(quorum::of_error(facts, error, at)?.max(permissions::of_error(facts, error, at)?))
 }
 
 fn marked(finding: Finding, activity: Activity) -> Finding {

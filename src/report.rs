@@ -281,6 +281,7 @@ pub struct Finding {
     pub page: String,
     pub severity: Severity,
     /// Whether it is still happening. What is recovering or over has the severity `info`.
+    #[serde(default)]
     pub activity: Activity,
     #[schemars(with = "Option<String>")]
     pub since: Option<Timestamp>,

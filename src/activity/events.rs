@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 
-use super::quorum;
+use super::of_error;
 use crate::check::Activity;
 use crate::facts::{Facts, Gap, Select, optional};
 use crate::objects::kube::{Event, Pod};
@@ -46,5 +46,5 @@ pub(super) fn of_reconcile_error(
     if successes.unwrap_or_default().iter().any(is_later) {
         return Ok(Activity::Over);
     }
-    quorum::of_error(facts, error, at)
+    of_error(facts, error, at)
 }

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use jiff::Timestamp;
 
-use super::{events, quorum, retries};
+use super::{events, of_error, retries};
 use crate::check::Activity;
 use crate::facts::{Facts, Gap, Log, LogLine};
 
@@ -71,7 +71,7 @@ impl OperatorLog {
         }
         match failed_resource(message) {
             Some((kind, name)) => events::of_reconcile_error(facts, kind, name, message, last),
-            None => quorum::of_error(facts, message, last),
+            None => of_error(facts, message, last),
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::CATCHES_UP;
 use crate::check::Activity;
 use crate::facts::{Facts, Gap, optional};
 
@@ -18,8 +19,6 @@ const UNANSWERED: &[&str] = &[
 const OUT_OF_QUORUM: &[&str] = &["not found in quorum", "NOT found in quorum", "out of quorum"];
 /// A command that began before the quorum formed may still fail this much later.
 const IN_FLIGHT: SignedDuration = SignedDuration::from_secs(20);
-/// The operator checks Ceph every minute, and retries most reconciles within this time.
-const CATCHES_UP: SignedDuration = SignedDuration::from_mins(5);
 
 /// An error about the mons that precedes the present quorum. If the operator still cannot reach them, it says so again.
 pub(super) fn of_error(facts: &Facts<'_>, error: &str, at: Timestamp) -> Result<Activity, Gap> {
@@ -34,9 +33,11 @@ pub(super) fn of_error(facts: &Facts<'_>, error: &str, at: Timestamp) -> Result<
     };
     let is_older = facts.now().duration_since(at) + IN_FLIGHT > age;
     let is_complete = status.whole["monmap"]["num_mons"].as_u64() == u64::try_from(status.quorum.len()).ok();
-    Ok(match () {
-        () if is_older && is_out && is_complete => Activity::Over,
-        () if is_older && is_unanswered && age < CATCHES_UP => Activity::Recovering,
-        () => Activity::Current,
+    Ok(if is_older && is_out && is_complete {
+        Activity::Over
+    } else if is_older && is_unanswered && age < CATCHES_UP {
+        Activity::Recovering
+    } else {
+        Activity::Current
     })
 }
