@@ -219,9 +219,9 @@ impl Bed {
     }
 }
 
-/// Runs a test for every case, and names all that fail. Several run at once, as a fix mostly waits.
+/// Runs a test for every case, and names all that fail.
 fn each_case(test: impl Fn(&Case) + Sync) {
-    const AT_ONCE: usize = 4;
+    const AT_ONCE: usize = 2;
     let all: Vec<&Case> = cases().collect();
     let wrong = std::sync::Mutex::new(Vec::new());
     let next = std::sync::atomic::AtomicUsize::new(0);
