@@ -49,7 +49,6 @@ impl Setup {
 }
 
 #[test]
-#[ignore = "nightly"]
 fn a_conflict_ends_a_fix_only_if_the_holder_is_another() {
     let (ours, lost) = (Setup::new(), Setup::new());
     let (live, other) = (ours.connect(), lost.connect());

@@ -52,6 +52,7 @@ mod release;
 mod saved;
 mod scenarios;
 mod serve;
+mod suite;
 mod support;
 mod suppress;
 mod timeline;

@@ -38,9 +38,9 @@ class Doctor:
             return 'fix: did not end'
         if status != FIX_NOT_APPLIED and (document or {}).get('kind') == 'Fix':
             return f"fix: {document['ended']}"
-        reads = {step['command'] for step in root['remedy'].get('steps', []) if step['effect'] == 'reads'}
-        lines = [line for line in root['remedy']['commands'] if line.startswith('kubectl ')]
-        lines = [line for line in lines if line not in reads and not NEEDS_A_TERMINAL.search(line)]
+        remedy = root['remedy']
+        lines = [line for line, step in zip(remedy['commands'], remedy['steps']) if step['effect'] != 'reads']
+        lines = [line for line in lines if line.startswith('kubectl ') and not NEEDS_A_TERMINAL.search(line)]
         for line in lines:
             print('$', line, file=log, flush=True)
             subprocess.run(['timeout', '180', 'bash', '-c', line], env=self.env, stdin=subprocess.DEVNULL, stdout=log, stderr=log)

@@ -1,0 +1,17 @@
+//! Rules for the tests themselves.
+
+use std::fs;
+use std::path::Path;
+
+#[test]
+fn tests_of_writes_and_secrets_are_neither_ignored_nor_sampled() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it");
+    let files = ["fixes.rs", "guard.rs", "lease.rs", "probe/create.rs", "publish.rs", "redaction.rs", "written.rs"];
+    let of_fixes = fs::read_dir(root.join("fixes")).unwrap().map(|entry| entry.unwrap().path());
+    for path in files.iter().map(|file| root.join(file)).chain(of_fixes).filter(|path| path.is_file()) {
+        let text = fs::read_to_string(&path).unwrap();
+        for skips in ["#[ignore", "one_in(", "support::every()"] {
+            assert!(!text.contains(skips), "{} has {skips}", path.display());
+        }
+    }
+}
