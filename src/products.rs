@@ -4,6 +4,7 @@
 
 pub(crate) mod ceph;
 pub(crate) mod ceph_csi;
+pub(crate) mod gitops;
 pub(crate) mod kube_ovn;
 pub(crate) mod kubernetes;
 pub(crate) mod multus;

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::facts::{Kind, kinds};
+use crate::products::gitops;
 
 /// An object by its name and its identity: one that was recreated under the same name is another.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -60,15 +61,7 @@ impl Object {
 
     /// Who owns the object beside the cluster, and will put back what is changed: GitOps or Helm.
     pub fn owner_outside(whole: &Value) -> Option<String> {
-        let mark = |at: &str, key: &str| whole["metadata"][at][key].as_str().map(str::to_owned);
-        let argo = mark("annotations", "argocd.argoproj.io/tracking-id")
-            .or_else(|| mark("labels", "argocd.argoproj.io/instance"))
-            .map(|app| format!("Argo CD ({})", app.split(':').next().unwrap_or(&app)));
-        let flux = mark("labels", "kustomize.toolkit.fluxcd.io/name")
-            .map(|name| format!("Flux (Kustomization {name})"))
-            .or_else(|| mark("labels", "helm.toolkit.fluxcd.io/name").map(|name| format!("Flux (HelmRelease {name})")));
-        let helm = mark("annotations", "meta.helm.sh/release-name").map(|release| format!("Helm (release {release})"));
-        argo.or(flux).or(helm)
+        gitops::owner(whole)
     }
 }
 

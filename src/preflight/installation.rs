@@ -7,9 +7,9 @@ use crate::check::Text;
 use crate::checks::img::toolbox_stale::TOOLBOX;
 use crate::checks::opr::OPERATOR;
 use crate::facts::Cluster;
-use crate::fix::Object;
 use crate::objects::kube::{Deployment, Meta};
 use crate::objects::rook::CephCluster;
+use crate::products::gitops;
 use crate::products::{ceph_csi, rook};
 use crate::say;
 use crate::shell::{Command, quoted};
@@ -43,7 +43,7 @@ fn manager(meta: &Meta) -> Manager<'_> {
     let mut annotations = meta.annotations.clone();
     annotations.remove(RELEASE_NAME);
     let without_helm: Value = json!({"metadata": {"labels": meta.labels, "annotations": annotations}});
-    match (Object::owner_outside(&without_helm), meta.annotations.get(RELEASE_NAME)) {
+    match (gitops::owner(&without_helm), meta.annotations.get(RELEASE_NAME)) {
         (Some(tool), _) => Manager::GitOps(tool),
         (None, Some(release)) => {
             Manager::Helm { release, ns: meta.annotations.get(RELEASE_NAMESPACE).unwrap_or(&meta.namespace) }
