@@ -98,10 +98,15 @@ pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_ha
     }
 }
 
-/// Whether a line without a declaration counts as changing something. It always does: ask [`Command::effect`] instead.
+/// Whether a line without a declaration may change something: any but a single, plain read. Ask [`Command::effect`] instead.
 #[doc(hidden)]
 pub fn changes(command: &str) -> bool {
-    !Command::undeclared(command).only_reads()
+    let words: Vec<&str> = command.split_whitespace().collect();
+    let is_read = match words[..] {
+        ["kubectl", "-n", _, verb, ..] | ["kubectl", verb, ..] => ["get", "describe", "logs", "wait"].contains(&verb),
+        _ => false,
+    };
+    command.contains([';', '&', '|', '$', '`', '\n']) || !(is_read || crate::reading::shows_what_is_read(command))
 }
 
 fn expect(effect: Effect) -> Text {
@@ -188,5 +193,13 @@ mod tests {
         let lines: Vec<&str> = page.lines().map(str::trim).collect();
         let step = ["1. disruptive; run it on w1", "condition: if the host answers", "systemctl restart kubelet"];
         assert!(lines.windows(3).any(|window| window == step), "{page}");
+    }
+
+    #[test]
+    fn an_undeclared_line_changes_unless_it_is_a_plain_read() {
+        assert!(!changes("kubectl -n a get pods -o wide"));
+        assert!(!changes("kubectl -n a exec deploy/rook-ceph-tools -- ceph osd tree"));
+        assert!(changes("kubectl -n a exec deploy/rook-ceph-tools -- ceph osd add-noout 1"));
+        assert!(changes("kubectl get pods -o name | xargs kubectl delete"));
     }
 }
