@@ -27,8 +27,9 @@ pub(super) fn explain(facts: &Facts<'_>, health: &Health, finding: Finding) -> R
     let cluster = facts.cluster()?;
     let broken = finding.summary.clone();
     if let Some(flags) = health.checks.get("OSDMAP_FLAGS").filter(|it| it.summary.message.contains(FLAG)) {
-        let remedy = Remedy::proved(say!("unset the flag {}: the space is then freed by itself", FLAG))
-            .step(Command::changes(ceph_command(cluster, &format!("osd unset {FLAG}"))));
+        let remedy = Remedy::proved(say!("unset the flag {}: the space is then freed by itself", FLAG)).step(
+            Command::changes(ceph_command(cluster, &format!("osd unset {FLAG}"))).when("when the maintenance is over"),
+        );
         let summary = say!("{}, because the flag {} forbids it", broken, FLAG);
         let flags = Evidence::ceph("health detail", &flags.summary.message);
         return Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence([flags]));

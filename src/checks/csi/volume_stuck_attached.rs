@@ -29,8 +29,8 @@ check! {
     ///
     /// # Confirm by hand
     /// `kubectl get volumeattachments | grep <node>`, `kubectl get pods -A -o wide | grep Terminating`. After a forced
-    /// delete of the pod the volume is free in eight to ten minutes. `ceph osd blocklist add <address of the node>`
-    /// cuts off a node that cannot be proved off.
+    /// delete of the pod the volume is free in eight to ten minutes. `ceph osd blocklist add <address of the node> 86400`
+    /// cuts off a node that cannot be proved off, for a day: without the seconds the entry expires after an hour.
     ///
     /// # Fix
     /// Bring the node back, or prove that it is powered off and taint it

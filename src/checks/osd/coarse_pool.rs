@@ -29,13 +29,14 @@ pub(super) fn blamed(cluster: &Cluster, pool: &Pool, finding: Finding) -> Findin
         name,
         groups
     );
+    const MOVES_DATA: &str = "when the cluster can take hours of data movement";
     let pool_name = quoted(name);
     let remedy = Remedy::proved(say!(
         "let the autoscaler raise pg_num of pool {}: the data then spreads over all OSDs by itself, which takes hours and needs no new disk. If the pool is a CephBlockPool whose parameters set pg_num or pg_autoscale_mode, change them there as well",
         name
     ))
-    .step(Command::disrupts(ceph_command(cluster, &format!("osd pool set {pool_name} pg_autoscale_mode on"))))
-    .step(Command::disrupts(ceph_command(cluster, &format!("osd pool set {pool_name} bulk true"))));
+    .step(Command::disrupts(ceph_command(cluster, &format!("osd pool set {pool_name} pg_autoscale_mode on"))).when(MOVES_DATA))
+    .step(Command::disrupts(ceph_command(cluster, &format!("osd pool set {pool_name} bulk true"))).when(MOVES_DATA));
     let told = format!("{name}: pg_num {groups}, size {}, pg_autoscale_mode {}", pool.size, pool.pg_autoscale_mode);
     Finding { summary, remedy, ..finding }
         .at([Place::Pool(name.clone())])

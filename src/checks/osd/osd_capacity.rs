@@ -110,7 +110,7 @@ fn finding(
         Remedy::guided(say!(
             "add OSDs, or delete data; for that you may raise the full ratio by a few per cent (ceph osd set-full-ratio), but set it back afterwards"
         ))
-        .step(Command::changes(ceph_command(cluster, "osd set-full-ratio 0.97")).when("only for as long as deleting takes"))
+        .step(Command::changes(ceph_command(cluster, "osd set-full-ratio 0.96")).when("only for as long as deleting takes"))
         .step(Command::changes(ceph_command(cluster, "osd set-full-ratio 0.95")).when("when there is room again"))
     } else if is_uneven {
         Remedy::guided(say!(

@@ -293,7 +293,7 @@ fn in_osds(cluster: &Cluster, suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, no
             Remedy::proved(say!(
                 "take the flag nodown away (ceph osd unset nodown); the OSD that hangs then shows as down"
             ))
-            .step(Command::changes(ceph_command(cluster, "osd unset nodown"))),
+            .step(Command::changes(ceph_command(cluster, "osd unset nodown")).when("when the maintenance is over")),
         ),
         _ => (
             say!("requests wait in {}, which points to the network or to one hung OSD", osds),
