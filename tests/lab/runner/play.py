@@ -28,6 +28,8 @@ class Play:
             self.restore()
             return {'skipped': 'it could not be injected'}
         installing = install and self.begin(install)
+        if installing and 'no-fault' in self.fault.requires:
+            installing.wait()
         time.sleep(self.fault.wait)
         _, roots, report = self.doctor.diagnose(self.log)
         self.save('broken', report)
