@@ -65,12 +65,13 @@ impl OperatorLog {
         let Some(message) = complaint(line) else { return Ok(Activity::Current) };
         let times = self.occurrences.get(&shape(message)).map_or(&[][..], Vec::as_slice);
         let last = times.last().copied().unwrap_or(at);
-        let has_succeeded = STEPS.iter().any(|step| message.starts_with(step)) && self.reconciled > Some(last);
-        if has_succeeded || self.alive.is_some_and(|alive| retries::have_stopped(times, alive)) {
+        if STEPS.iter().any(|step| message.starts_with(step)) && self.reconciled > Some(last) {
             return Ok(Activity::Over);
         }
         match failed_resource(message) {
+            // Silence proves nothing here: the next reconcile may hang. One that succeeds leaves an Event.
             Some((kind, name)) => events::of_reconcile_error(facts, kind, name, message, last),
+            None if self.alive.is_some_and(|alive| retries::have_stopped(times, alive)) => Ok(Activity::Over),
             None => of_error(facts, message, last),
         }
     }

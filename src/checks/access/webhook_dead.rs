@@ -202,10 +202,11 @@ fn absent(facts: &Facts<'_>, webhook: &str, name: &str, ns: &str) -> Result<Back
 }
 
 fn finding(name: &str, failure: Failure<'_>, backend: Backend) -> Finding {
+    let state = Evidence::field(&webhook_object(name), "backend", backend.why.english());
     let summary = say!("admission webhook {} refuses writes: {}", name, backend.why);
     let remedy = Remedy::proved(backend.fix).steps(backend.commands);
     let remedy = if backend.auto { remedy.auto() } else { remedy };
-    Finding::critical(webhook_object(name), summary, remedy).since(failure.at).evidence([failure.evidence])
+    Finding::critical(webhook_object(name), summary, remedy).since(failure.at).evidence([failure.evidence, state])
 }
 
 #[cfg(test)]

@@ -157,7 +157,11 @@ fn blocked(cluster: &Cluster, pod: &PodRow, line: &LogLine, out: &[&str]) -> Fin
         "bring {} back, or give Rook a node without a monitor that its placement allows (uncordoned, without taints, with room); allowMultiplePerNode only trades one risk for another",
         names
     ));
-    Finding::warning(object, summary, remedy).detail("blocked").at(out.iter().map(|id| daemon(id))).evidence([quoted])
+    let state = Evidence::ceph("status", format!("out of quorum: {names}"));
+    Finding::warning(object, summary, remedy)
+        .detail("blocked")
+        .at(out.iter().map(|id| daemon(id)))
+        .evidence([quoted, state])
 }
 
 #[cfg(test)]
