@@ -23,6 +23,14 @@ daemon_on() {
 delete_pods() { k delete pod --field-selector "spec.nodeName=$1" -l "$2" --wait=false; }
 restart_multus() { system delete pod -l app=multus --field-selector "spec.nodeName=$1"; }
 
+# recreate_on_multus NODE SELECTOR: a pod that starts while Multus restarts runs without its networks
+recreate_on_multus() {
+    system rollout status daemonset kube-multus-ds --timeout 3m
+    until on_node "$1" 'ls /etc/cni/net.d/00-multus.conf*'; do sleep 3; done
+    sleep 5
+    delete_pods "$@"
+}
+
 # remember NAME VALUE in `inject`, recall NAME later
 remember() { echo "$2" >"$SCRATCH/$1"; }
 recall() { cat "$SCRATCH/$1"; }
