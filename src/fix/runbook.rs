@@ -177,7 +177,8 @@ mod tests {
 
     fn page(step: Command) -> String {
         let finding = Finding::warning(ObjectRef::node("w1"), say!("x"), Remedy::guided(say!("x")).step(step));
-        human(&runbook("NODE001/Node/w1", &finding, None, None), 120, Lang::default())
+        let page = human(&runbook("NODE001/Node/w1", &finding, None, None), 120, Lang::default());
+        anstream::adapter::strip_str(&page).to_string()
     }
 
     #[test]

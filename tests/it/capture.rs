@@ -131,6 +131,7 @@ fn is_secret(request: &str) -> bool {
 }
 
 #[test]
+#[ignore = "nightly"]
 fn a_recording_says_what_the_cluster_says() {
     let examples = support::one_in(6, 1, examples::ALL);
     let work: Vec<(String, Tree)> =
@@ -160,6 +161,7 @@ const SCENARIOS: [&str; 13] = [
 ];
 
 #[test]
+#[ignore = "nightly"]
 fn a_recording_says_what_scenarios_say() {
     let every = support::every();
     let chosen = |scenario: &&Scenario| every || SCENARIOS.iter().any(|name| scenario.name.starts_with(name));
@@ -177,6 +179,7 @@ const BASE: &str = "healthy-classic-podnet";
 
 /// What fails for a diagnosis fails for a capture, and the recording says so as the cluster does.
 #[test]
+#[ignore = "nightly"]
 fn failures_are_recorded_as_what_they_are() {
     let lists = |path: &str, act| Faults::some([Fault::at(path, act)]);
     let all_namespaces = |path: &str| Fault::at(path, Act::Refuse(403)).query("limit=");
@@ -257,6 +260,7 @@ fn one_namespace_is_enough_to_record_it() {
 
 /// Everything that a person wants is there, bounded, and the diagnosis of it is still the same.
 #[test]
+#[ignore = "nightly"]
 fn all_is_more_and_says_the_same() {
     let tree = support::base("story2-csiaddons-9070-pending");
     let (found, captured) = compared(tree.clone(), &Faults::none(), true);

@@ -221,7 +221,8 @@ impl Bed {
 
 /// Runs a test for every case, and names all that fail.
 fn each_case(test: impl Fn(&Case) + Sync) {
-    const AT_ONCE: usize = 2;
+    // A fix spends much of its time waiting.
+    const AT_ONCE: usize = 4;
     let all: Vec<&Case> = cases().collect();
     let wrong = std::sync::Mutex::new(Vec::new());
     let next = std::sync::atomic::AtomicUsize::new(0);

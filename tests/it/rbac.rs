@@ -216,6 +216,7 @@ impl Passed {
 }
 
 #[test]
+#[ignore = "nightly"]
 fn the_roles_to_look_allow_what_is_asked_and_nothing_else() {
     let mut work: Vec<Box<dyn Fn() -> Tree + Sync>> = Vec::new();
     for name in examples::ALL.iter().map(|example| example.name).chain(SCENARIOS) {
@@ -309,6 +310,7 @@ fn passed_to_fix(requests: &[String], places: &Places) -> Passed {
 }
 
 #[test]
+#[ignore = "nightly"]
 fn the_roles_to_fix_allow_what_fixes_do_and_nothing_else() {
     let mut requests = fixes::requests();
     requests.extend(fixed(&fixes::net::seen_before(11), "NET015"));
