@@ -156,7 +156,8 @@ pub(crate) fn must_be_newest(from: Release, to: (u32, u32)) -> bool {
     to >= (1, 20) && ((1, 19, 0)..(1, 19, 5)).contains(&from)
 }
 
-#[cfg(all(test, unix))]
+#[cfg(unix)]
+#[cfg(test)]
 mod tests {
     use std::process::Command;
 

@@ -135,7 +135,7 @@ fn whoever_was_killed_is_followed_by_one_who_goes_on() {
     let whole = bed();
     Watcher::start(&whole, "--allow OVN007").until("fixed");
     let writes = whole.double.writes();
-    for at in 0..writes.len() {
+    for (at, write) in writes.iter().enumerate() {
         let bed = bed();
         bed.double.hold_after(Some(at));
         let first = Watcher::start(&bed, "--allow OVN007");
@@ -151,10 +151,10 @@ fn whoever_was_killed_is_followed_by_one_who_goes_on() {
         };
         bed.until(is_well);
         drop(second);
-        assert_eq!(count(&bed, "DELETE"), 1, "killed before {}: {:?}", writes[at], changes(&bed));
+        assert_eq!(count(&bed, "DELETE"), 1, "killed before {write}: {:?}", changes(&bed));
         let history = bed.run("fix history -o json").json();
         let open = history["items"].as_array().unwrap().iter().filter(|item| item["unfinished"] == true).count();
-        assert_eq!(open, 0, "killed before {}: {history}", writes[at]);
+        assert_eq!(open, 0, "killed before {write}: {history}");
     }
 }
 

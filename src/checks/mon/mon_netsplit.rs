@@ -76,7 +76,7 @@ fn open_the_way(finding: &mut Finding, is_on_host: bool) {
     finding.remedy = finding.at.iter().filter_map(Place::as_node).fold(finding.remedy.clone(), |remedy, node| {
         let remedy = Remedy { fix: FixKind::Guided, ..remedy };
         if is_on_host {
-            remedy.step(Command::changes(format!("{OPEN}")).on(node).when("if firewalld closes 3300 and 6789"))
+            remedy.step(Command::changes(OPEN).on(node).when("if firewalld closes 3300 and 6789"))
         } else {
             remedy.step(restart_proxy(node).when("if only the Service address does not answer from there"))
         }
