@@ -150,11 +150,13 @@ fn whoever_was_killed_is_followed_by_one_who_goes_on() {
             done("DELETE") && done("CEPH osd unset-group") && bed.double.object("rook-ceph", "leases", LEASE).is_none()
         };
         bed.until(is_well);
+        // After its last change it still has to verify, and to close the journal.
+        bed.until(|| {
+            let history = bed.run("fix history -o json").json();
+            history["items"].as_array().unwrap().iter().all(|item| item["unfinished"] != true)
+        });
         drop(second);
         assert_eq!(count(&bed, "DELETE"), 1, "killed before {write}: {:?}", changes(&bed));
-        let history = bed.run("fix history -o json").json();
-        let open = history["items"].as_array().unwrap().iter().filter(|item| item["unfinished"] == true).count();
-        assert_eq!(open, 0, "killed before {write}: {history}");
     }
 }
 
@@ -259,14 +261,12 @@ fn a_fix_that_does_not_help_is_taken_back_and_the_last() {
 fn a_fix_that_removed_its_fault_stays_although_a_consequence_lingers() {
     let bed = Bed::of(STALE);
     bed.double.on("DELETE /api/v1/namespaces/kube-system/pods/ovs-ovn-*", |cluster| {
-        heal::pods(cluster, |pod| {
-            pod["spec"]["nodeName"] == "ash-w2" && pod["metadata"]["name"] != "vpc-nat-gw-edge-0"
-        });
-        heal::events(cluster);
-        heal::ceph(cluster, "rook-ceph");
+        let degraded = cluster.ceph("rook-ceph", "health detail").unwrap()["checks"]["PG_DEGRADED"].clone();
+        heal::node(cluster, "ash-w2");
+        cluster.edit_ceph("rook-ceph", "health detail", |now| now["checks"]["PG_DEGRADED"] = degraded.clone());
     });
     let told = guard_until(&bed, "OVN007", Word::Fixed);
-    assert!(told.iter().any(|it| it.what == Word::Fixed && it.text.contains("still found: OVN006")), "{told:?}");
+    assert!(told.iter().any(|it| it.what == Word::Fixed && it.text.contains("still found: CEPH004")), "{told:?}");
     assert!(told.iter().all(|it| it.what != Word::Stopped), "{told:?}");
 }
 
@@ -275,7 +275,8 @@ pub fn keeps_to_its_reach(journal: &Path, case: &str) {
     let history = Journal::below(journal).history().unwrap();
     let run = &history.runs[0];
     let check = lookup::check(run.begun.finding.split('/').next().unwrap()).unwrap();
-    if !matches!(plans::reach(check).unwrap(), Reach::Attended(_)) {
+    // A plan from the knowledge files may belong to a check that has none of its own, and so no reach.
+    if plans::reach(check).is_some_and(|reach| !matches!(reach, Reach::Attended(_))) {
         assert_eq!(needs_a_person(&run.begun.plan), None, "{case}");
     }
 }
