@@ -3001,7 +3001,7 @@ messages:
   means: 'Ceph has evicted this node as a client of CephFS, mostly as it did not answer for minutes, so its mounts are dead'
   cure: 'Repair the network or the load of the node first. Then delete all pods on it that use CephFS, so that their volumes are mounted anew; what was not written yet is lost. If they do not end, drain and reboot the node.'
   run:
-  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'when the node is well again, for each pod on it that uses CephFS'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'when the node is healthy again, for each pod on it that uses CephFS'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if they do not end, before the reboot'}
   seen: 'ceph: mds0 session blocklisted'
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/eviction.rst
@@ -4367,7 +4367,7 @@ messages:
   cure: 'Repair the network between the nodes of the OSDs behind "last acting": ports 6800 to 7568, the same MTU on every hop, also on the cluster network. If that is well, restart the first of these OSDs; the PG then begins anew.'
   run:
   - {changes: 'firewall-cmd --add-port=6800-7568/tcp && firewall-cmd --permanent --add-port=6800-7568/tcp', on: 'each node with OSDs', if: 'if firewalld closes them'}
-  - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if the network is well, with the first OSD behind "last acting"'}
+  - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if the network is healthy, with the first OSD behind "last acting"'}
   seen: 'pg 2.5 is stuck peering for 5m, current state peering, last acting [2,0]'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-pg.rst
 - says: 'pg {pg} is down{...}acting ['
