@@ -13,7 +13,7 @@ use std::time::Duration;
 
 use clap::error::ErrorKind;
 use clap::parser::ValueSource;
-use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
+use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand};
 
 pub use commands::{
     Capture, Diff, DryRun, Fix, FixAction, Guard, Manifests, Preflight, Probe, Publish, Rbac, SchemaOf, Serve,
@@ -152,12 +152,17 @@ pub enum Command {
     Mcp,
     /// Print the roles that this tool needs, or check which permissions you lack (--check)
     Rbac(Rbac),
-    /// Explain a check, an area, or a health code of Ceph, and how to fix it
+    /// Explain a check, an area, a Ceph health code or an error message, and how to fix it
+    #[command(arg = message_flag())]
     Explain {
         /// A check (NET007, nad-default-route), an area (NET), or a health code of Ceph (POOL_APP_NOT_ENABLED)
-        #[arg(value_name = "CODE|NAME|AREA")]
+        #[arg(value_name = "CODE|NAME|AREA", default_value = "", hide_default_value = true)]
+        #[arg(required_unless_present = MESSAGE)]
         check: String,
     },
+    /// `explain --message`
+    #[command(skip)]
+    ExplainMessage { line: String },
     /// Print an entry that accepts a finding until a date, for --suppressions
     Suppress(Suppress),
     /// List all checks
@@ -194,6 +199,15 @@ pub enum Command {
     Man,
 }
 
+const MESSAGE: &str = "message";
+
+/// The flag that turns [`Command::Explain`] into [`Command::ExplainMessage`].
+fn message_flag() -> Arg {
+    let help =
+        "A log line or error message: show every fact that matches, and which one wins. Exits with 3 if none does";
+    Arg::new(MESSAGE).long(MESSAGE).value_name("LINE").allow_hyphen_values(true).conflicts_with("check").help(help)
+}
+
 /// Reads the command line; the first argument is the program's own name.
 pub fn parse(args: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Error> {
     let mut args: Vec<OsString> = args.into_iter().collect();
@@ -201,6 +215,9 @@ pub fn parse(args: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Erro
     put_command_first(&mut args, &command);
     let matches = command.try_get_matches_from_mut(args)?;
     let mut cli = Cli::from_arg_matches(&matches).map_err(|error| error.format(&mut command))?;
+    if let Some(line) = matches.subcommand_matches("explain").and_then(|explain| explain.get_one::<String>(MESSAGE)) {
+        cli.command = Some(Command::ExplainMessage { line: line.clone() });
+    }
     let is_default = matches.value_source("timeout") == Some(ValueSource::DefaultValue);
     if matches!(cli.command, Some(Command::Capture(_))) && is_default {
         cli.source.timeout = CAPTURE_TIME;

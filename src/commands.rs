@@ -29,11 +29,13 @@ use serde::Serialize;
 
 use crate::cli::{Cli, Command, Format};
 use crate::exit::{Exit, Failed};
+use crate::knowledge;
 use crate::report::json;
 use crate::screen::Screen;
 
 /// Runs the command that the command line names; without one, diagnoses.
 pub fn run(cli: &Cli, screen: &Screen) -> Result<Exit, Failed> {
+    load_site_facts(cli)?;
     match &cli.command {
         None | Some(Command::Diagnose) => return diagnose::run(cli, screen),
         Some(Command::Why { object }) => return why::run(cli, object, screen),
@@ -53,6 +55,9 @@ pub fn run(cli: &Cli, screen: &Screen) -> Result<Exit, Failed> {
         Some(Command::Explain { check }) => {
             explain::run(check, cli.output.output, cli.output.language(screen), screen)?
         }
+        Some(Command::ExplainMessage { line }) => {
+            return explain::message::run(line, cli.output.output, cli.output.language(screen), screen);
+        }
         Some(Command::Checks { pages }) => checks::run(pages.as_deref(), cli.output.output, screen)?,
         Some(Command::Suppress(flags)) => suppress::run(flags, cli.output.output, screen)?,
         Some(Command::Examples) => examples::run(cli.output.output, screen)?,
@@ -63,6 +68,17 @@ pub fn run(cli: &Cli, screen: &Screen) -> Result<Exit, Failed> {
         Some(Command::Version) => version::run(cli.output.output, screen)?,
     }
     Ok(Exit::Healthy)
+}
+
+/// Loads `--knowledge`. Completion must keep working while a file there is broken.
+fn load_site_facts(cli: &Cli) -> Result<(), Failed> {
+    let is_completion = matches!(cli.command, Some(Command::Complete { .. } | Command::Completion { .. }));
+    let directory = cli.choice.knowledge.as_deref().filter(|path| !is_completion && !path.as_os_str().is_empty());
+    directory.map_or(Ok(()), knowledge::load_directory).map_err(|error| {
+        Failed::usage(anyhow::anyhow!(
+            "{error}. Correct it (docs/knowledge.md has the format), or run without --knowledge and ROOKDOCTOR_KNOWLEDGE"
+        ))
+    })
 }
 
 /// Prints one thing in the format that was asked for.

@@ -44,7 +44,7 @@ const EXAMPLES: &[(&str, &[&str])] = &[
     ),
     ("rbac", &["rbac --check", "rbac --exec --subject user:ann | kubectl apply -f -"]),
     ("mcp", &["mcp", "mcp --bundle must-gather.tar.gz"]),
-    ("explain", &["explain NET007", "explain POOL_APP_NOT_ENABLED"]),
+    ("explain", &["explain NET007", "explain POOL_APP_NOT_ENABLED", "explain --message InvalidLocationConstraint"]),
     ("suppress", &["suppress OSD014 --reason known --until 2027-01-31"]),
     ("checks", &["checks", "checks -o json"]),
 ];

@@ -3,7 +3,8 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use clap::{Args, ValueEnum};
+use clap::builder::{OsStringValueParser, TypedValueParser};
+use clap::{Args, ValueEnum, ValueHint};
 
 use super::time::{NO_LIMIT, duration};
 use crate::facts::live::Options;
@@ -147,6 +148,11 @@ pub struct Choice {
     /// File of accepted findings, in addition to the cluster's ConfigMap rookdoctor-suppressions
     #[arg(long, global = true, value_name = "PATH")]
     pub suppressions: Option<PathBuf>,
+    /// Directory of your own facts in YAML, in addition to the built-in ones
+    #[arg(long, global = true, value_name = "DIR", env = "ROOKDOCTOR_KNOWLEDGE", hide_env_values = true)]
+    // Accepts an empty value, so that an empty variable counts as unset.
+    #[arg(value_parser = OsStringValueParser::new().map(PathBuf::from), value_hint = ValueHint::DirPath)]
+    pub knowledge: Option<PathBuf>,
     /// The lowest severity that sets the exit status: warning (default), critical, never
     #[arg(long, global = true, value_name = "SEVERITY", hide_possible_values = true)]
     pub fail_on: Option<FailOn>,

@@ -1,5 +1,7 @@
 //! `explain`: the page of one check, the checks of an area, or what a health code of Ceph means.
 
+pub(super) mod message;
+
 use serde::Serialize;
 use serde_json::Value;
 

@@ -1,5 +1,6 @@
 //! What decides between several causes of one message: a look at a field.
 
+use std::fmt;
 use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, de::Error};
@@ -14,6 +15,8 @@ pub struct Condition {
     /// `*` stands for any key, and for any item of a list.
     path: Vec<String>,
     test: Test,
+    /// As written in the fact.
+    text: String,
 }
 
 /// A field that is given a value, or taken away.
@@ -213,7 +216,13 @@ impl FromStr for Condition {
         let mut path = keys(path);
         // Ceph keeps a value for all daemons, and others for some.
         path.extend((subject == Subject::Setting).then(|| "*".to_owned()));
-        Ok(Self { subject, path, test })
+        Ok(Self { subject, path, test, text: words.to_owned() })
+    }
+}
+
+impl fmt::Display for Condition {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.text)
     }
 }
 

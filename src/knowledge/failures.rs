@@ -2,14 +2,14 @@
 //!
 //! A message is clear wherever it stands. These words are short, and clear only within their step.
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::{Pattern, Sentence, Words, all};
 use crate::lang::Text;
 use crate::state::State;
 
 /// What is tried, and who tells why it fails.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Step {
     /// The controller of CSI-Addons connects to a sidecar: the status of its CSIAddonsNode.
@@ -64,9 +64,11 @@ pub enum Step {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Failure {
+    /// Unique among all facts, and stable across versions.
+    pub id: String,
     step: Step,
     /// One of them is enough.
-    says: Vec<Pattern>,
+    pub(super) says: Vec<Pattern>,
     /// What a check knows it by, and puts into the id of a finding.
     #[serde(default)]
     pub name: String,
@@ -92,6 +94,11 @@ pub struct Failure {
 }
 
 impl Step {
+    /// As written in a fact: `osd-start`.
+    pub fn name(self) -> String {
+        serde_json::json!(self).as_str().unwrap_or_default().to_owned()
+    }
+
     /// Its reasons, the particular before the general.
     pub fn failures(self) -> impl Iterator<Item = &'static Failure> {
         all().failures.iter().filter(move |failure| failure.step == self)
@@ -104,6 +111,10 @@ impl Step {
 }
 
 impl Failure {
+    pub fn step(&self) -> Step {
+        self.step
+    }
+
     pub fn is_in(&self, words: &str) -> bool {
         self.says.iter().any(|says| says.find(words).is_some())
     }
@@ -133,12 +144,6 @@ mod tests {
             let found = failure.step.failure(&failure.seen);
             assert!(found.is_some_and(|found| std::ptr::eq(found, failure)), "{}: {found:?}", failure.seen);
         }
-    }
-
-    #[test]
-    fn sentences_have_no_places() {
-        let placed = all().failures.iter().flat_map(Failure::sentences).find(|sentence| !sentence.names.is_empty());
-        assert!(placed.is_none(), "{placed:?}");
     }
 
     #[test]

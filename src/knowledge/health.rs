@@ -19,7 +19,9 @@ pub fn health_message(code: &str) -> Option<&'static Message> {
         _ => false,
     };
     let messages = all().messages.iter().filter(|it| it.has(&family)).filter_map(|it| it.message());
-    messages.filter(is_of_code).min_by_key(|it| (it.weak, !it.releases.is_empty(), it.says.find(&line).is_none()))
+    let rank =
+        |it: &&'static Message| (it.weak, !it.releases.is_empty(), it.says.find(&line).is_none(), it.id.as_str());
+    messages.filter(is_of_code).min_by_key(rank)
 }
 
 /// The severity (`WRN`, `ERR`) and the code of a sentence; none if it is not like any that is known.
@@ -34,7 +36,7 @@ pub fn health_code(sentence: &str) -> Option<(&'static str, &'static str)> {
     };
     let of_ceph = all().messages.iter().filter(|message| message.has("[WRN] ") || message.has("[ERR] "));
     let best = of_ceph.filter_map(|message| parts(&message.message()?.seen)).filter_map(weigh);
-    best.max_by_key(|(weight, ..)| *weight).map(|(_, severity, code)| (severity, code))
+    best.max().map(|(_, severity, code)| (severity, code))
 }
 
 /// `[WRN] OSD_DOWN: 1 osds down` in its parts.
@@ -63,7 +65,7 @@ mod tests {
             assert_eq!(seen(code), Some(code));
         }
         assert_eq!(seen("MDS_HEALTH_READ_ONLY"), Some("MDS_READ_ONLY"));
-        assert_eq!(seen("BLUEFS_AVAILABLE_SPACE"), Some("BLUEFS_LOW_SPACE"));
+        assert_eq!(seen("BLUEFS_SOMETHING_NEW"), Some("BLUEFS_AVAILABLE_SPACE"));
         assert_eq!(seen("CEPHADM_STRAY_HOST"), Some("CEPHADM_PAUSED"));
         assert_eq!([seen("SOMETHING_NEW"), seen("OSD_SOMETHING"), seen("OSD")], [None; 3]);
     }

@@ -1,11 +1,9 @@
-//! Options of Ceph that explain a complaint where somebody has changed them: the table in `options.yaml`.
-
-use std::sync::LazyLock;
+//! Options of Ceph that explain a complaint where somebody has changed them: the table in `ceph/options.yaml`.
 
 use serde::Deserialize;
 use serde_json::json;
 
-use super::{Condition, Releases, Sentence, Words};
+use super::{Condition, Releases, Sentence, Words, all};
 use crate::lang::Text;
 use crate::say;
 
@@ -13,6 +11,8 @@ use crate::say;
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Choice {
+    /// Unique among all facts, and stable across versions.
+    pub id: String,
     pub option: String,
     /// Health codes; `OOMKilled` for containers that take too much memory.
     pub explains: Vec<String>,
@@ -59,22 +59,29 @@ enum Applies {
     InFile,
 }
 
-#[derive(Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct File {
-    options: Vec<Choice>,
-}
-
-const FILE: &str = include_str!("options.yaml");
-
 /// All of them.
 pub fn choices() -> &'static [Choice] {
-    static ALL: LazyLock<Vec<Choice>> =
-        LazyLock::new(|| serde_saphyr::from_str::<File>(FILE).unwrap_or_default().options);
-    &ALL
+    &all().options
 }
 
 impl Choice {
+    /// Returns the first problem of the fact.
+    pub(super) fn validate(&self) -> Result<(), String> {
+        if self.value.is_empty() == self.unlike.is_none() {
+            return Err("an option needs either `value` or `unlike`".to_owned());
+        }
+        for test in self.value.split(", ").filter(|test| !test.is_empty()) {
+            format!("Setting {} {}", self.option, test.replace("limit", "1")).parse::<Condition>()?;
+        }
+        if self.harms(self.default_value(), Some(1.0)) {
+            return Err("`value` includes the default".to_owned());
+        }
+        match self.means.names.iter().find(|name| *name != "other" || self.unlike.is_none()) {
+            Some(name) => Err(format!("{{{name}}} is not a placeholder of this option")),
+            None => Ok(()),
+        }
+    }
+
     /// Whether the memory request of the pod overrides it. Rook passes the request as `POD_MEMORY_REQUEST`, and the
     /// environment ranks above both `ceph.conf` and the monitors' database.
     pub(crate) fn is_overridden_by_request(&self) -> bool {
@@ -124,20 +131,6 @@ impl Choice {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn the_table_can_be_read() {
-        let file: File = serde_saphyr::from_str(FILE).unwrap_or_else(|error| panic!("{error}"));
-        for it in &file.options {
-            assert_ne!(it.value.is_empty(), it.unlike.is_none(), "{}: either a value or another daemon", it.option);
-            for test in it.value.split(", ").filter(|test| !test.is_empty()) {
-                let test = test.replace("limit", "1");
-                format!("Setting {} {test}", it.option).parse::<Condition>().unwrap_or_else(|error| panic!("{error}"));
-            }
-            assert!(!it.harms(it.default_value(), Some(1.0)), "{}: the default harms", it.option);
-            assert!(it.means.names.iter().all(|name| name == "other" && it.unlike.is_some()), "{}", it.option);
-        }
-    }
 
     #[test]
     fn a_value_harms_beyond_its_bound() {

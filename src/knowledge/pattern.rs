@@ -1,6 +1,7 @@
 //! Patterns of messages, and the sentences that are told of them.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::OnceLock;
 
 use regex::bytes::{Captures, Regex, RegexBuilder};
@@ -27,9 +28,13 @@ impl Pattern {
 
     /// The longest fixed words: a line without them need not be looked at.
     pub fn anchor(&self) -> &str {
-        let fixed = self.text.split(['{', '}']).step_by(2);
-        // Between words any white space will do, so an anchor is a piece without any.
-        fixed.flat_map(str::split_whitespace).max_by_key(|piece| piece.len()).unwrap_or_default()
+        super::files::anchor(&self.text)
+    }
+
+    /// Whether its fixed words contain this text, in upper or lower case.
+    pub(super) fn has_text(&self, text: &str) -> bool {
+        let text = text.to_ascii_lowercase();
+        self.text.to_ascii_lowercase().split(['{', '}']).step_by(2).any(|fixed| fixed.contains(&text))
     }
 
     /// How much it says.
@@ -59,6 +64,11 @@ impl Pattern {
 
     /// Where the line has the pattern last, and the words in its places.
     pub fn find(&self, line: &str) -> Option<(usize, Words)> {
+        self.locate(line).map(|(span, words)| (span.start, words))
+    }
+
+    /// The same, with the end of the match.
+    pub(super) fn locate(&self, line: &str) -> Option<(Range<usize>, Words)> {
         let regex = self.regex.get_or_init(|| self.compile()).as_ref()?;
         let word = |found: &Captures<'_>, at: usize| {
             found.get(at + 1).map(|word| String::from_utf8_lossy(word.as_bytes()).into_owned()).unwrap_or_default()
@@ -71,7 +81,7 @@ impl Pattern {
         };
         let found = regex.captures_iter(line.as_bytes()).filter(is_above).last()?;
         let words = self.names().enumerate().map(|(at, name)| (name.to_owned(), word(&found, at))).collect();
-        Some((found.get(0)?.start(), words))
+        Some((found.get(0)?.range(), words))
     }
 
     /// The line without the pattern.

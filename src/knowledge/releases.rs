@@ -1,9 +1,12 @@
 //! Which releases a fact is about.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::de::Error;
 use serde::{Deserialize, Deserializer};
+
+use crate::lang::{Text, listed};
+use crate::say;
 
 /// A product whose release matters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -35,6 +38,21 @@ impl Product {
             "calico" => Self::Calico,
             _ => return None,
         })
+    }
+
+    fn title(self) -> &'static str {
+        match self {
+            Self::Rook => "Rook",
+            Self::Ceph => "Ceph",
+            Self::Kubernetes => "Kubernetes",
+            Self::CephCsi => "ceph-csi",
+            Self::CsiAddons => "CSI-Addons",
+            Self::Multus => "Multus",
+            Self::Whereabouts => "whereabouts",
+            Self::KubeOvn => "Kube-OVN",
+            Self::Cilium => "Cilium",
+            Self::Calico => "Calico",
+        }
     }
 
     /// What runs from an image whose tag is the release: `quay.io/cephcsi/cephcsi`.
@@ -106,10 +124,70 @@ impl Releases {
         (!unknown).then_some(true)
     }
 
+    /// For use in a sentence: `Rook before 1.15`, `Ceph 20.2.2 to 20.2.4 and Rook 1.17 or later`.
+    pub fn describe(&self) -> Text {
+        let products: BTreeSet<Product> = self.0.iter().map(|(product, ..)| *product).collect();
+        if products.is_empty() {
+            return say!("any version");
+        }
+        say!("{}", listed(products.into_iter().map(|product| self.describe_one(product))))
+    }
+
+    fn describe_one(&self, product: Product) -> Text {
+        let (first, end) = self.bounds(product);
+        let name = product.title();
+        match (first, end) {
+            (None, None) => say!("any version"),
+            (Some(first), None) => say!("{} {} or later", name, short(first)),
+            (None, Some(end)) => say!("{} before {}", name, short(end)),
+            (Some(first), Some(end @ [.., 0])) => say!("{} from {} to before {}", name, short(first), short(end)),
+            (Some(first), Some([major, minor, patch])) => match [major, minor, patch - 1] {
+                last if last == first => say!("{} {}", name, full(first)),
+                last => say!("{} {} to {}", name, full(first), full(last)),
+            },
+        }
+    }
+
+    /// The first version of a product that is included, and the first one after that which is not.
+    fn bounds(&self, product: Product) -> (Option<Version>, Option<Version>) {
+        let (mut first, mut end) = (None, None);
+        for &(_, relation, version) in self.0.iter().filter(|(named, ..)| *named == product) {
+            let next = [version[0], version[1], version[2].saturating_add(1)];
+            match relation {
+                Relation::AtLeast => first = Some(version),
+                Relation::Above => first = Some(next),
+                Relation::Below => end = Some(version),
+                Relation::AtMost => end = Some(next),
+                Relation::Equal => (first, end) = (Some(version), Some(next)),
+            }
+        }
+        (first, end)
+    }
+
+    /// The newest version of each named product that the conditions include.
+    pub fn newest(&self) -> Versions {
+        let newest = |product: Product| match self.bounds(product).1 {
+            None => [u32::MAX; 3],
+            Some([major, 0, 0]) => [major.saturating_sub(1), u32::MAX, u32::MAX],
+            Some([major, minor, 0]) => [major, minor - 1, u32::MAX],
+            Some([major, minor, patch]) => [major, minor, patch - 1],
+        };
+        self.0.iter().map(|(product, ..)| (*product, newest(*product))).collect()
+    }
+
     fn read(text: &str) -> Result<Self, String> {
         let conditions = text.split(',').map(str::trim).filter(|part| !part.is_empty());
         conditions.map(condition).collect::<Result<_, _>>().map(Self)
     }
+}
+
+fn full([major, minor, patch]: Version) -> String {
+    format!("{major}.{minor}.{patch}")
+}
+
+/// `1.15` for 1.15.0, `19` for 19.0.0.
+fn short(version: Version) -> String {
+    full(version).trim_end_matches(".0").to_owned()
 }
 
 fn condition(text: &str) -> Result<(Product, Relation, Version), String> {

@@ -48,7 +48,6 @@ impl Item {
     }
 }
 
-#[cfg(test)]
 impl Declaration {
     pub(super) fn sentences(&self) -> impl Iterator<Item = &Sentence> {
         self.on.iter().chain(&self.precondition).chain(&self.note)

@@ -13,6 +13,7 @@ const CHINESE: &[&str] = &[
     include_str!("zh/access.po"),
     include_str!("zh/ceph.po"),
     include_str!("zh/csi.po"),
+    include_str!("zh/explain.po"),
     include_str!("zh/ext.po"),
     include_str!("zh/fix.po"),
     include_str!("zh/img.po"),

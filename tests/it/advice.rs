@@ -1,24 +1,16 @@
 //! Advice must be safe to follow: rules for the commands of all facts, and for which fact explains a line.
 
-use std::fs;
-use std::path::Path;
 use std::sync::LazyLock;
 
 use regex::Regex;
-use rookdoctor::knowledge::{self, Message, Versions, Words, commands};
+use rookdoctor::knowledge::{self, Versions, Words, commands};
 
-/// The text of every knowledge file.
-static FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
-    let directory = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("src/knowledge")).unwrap();
-    let paths = directory.map(|entry| entry.unwrap().path());
-    let yaml = paths.filter(|path| path.extension().is_some_and(|extension| extension == "yaml"));
-    yaml.map(|path| fs::read_to_string(path).unwrap()).collect()
-});
+use crate::knowledge::FILES;
 
 /// A value for every placeholder: `pool1` for `{pool}`.
 static WORDS: LazyLock<Words> = LazyLock::new(|| {
     let placeholder = Regex::new(r"\{([a-z_]+)[}>]").unwrap();
-    let names = FILES.iter().flat_map(|text| placeholder.captures_iter(text));
+    let names = FILES.iter().flat_map(|(_, text)| placeholder.captures_iter(text));
     names.map(|found| (found[1].to_owned(), format!("{}1", &found[1]))).collect()
 });
 
@@ -157,24 +149,15 @@ fn a_comment_runs_no_second_command_in_zsh() {
     assert_all("^#", |line| !runs.is_match(&quoted.replace_all(line, "")));
 }
 
-/// Every message that has commands.
-fn messages() -> impl Iterator<Item = Message> {
-    let sections = FILES.iter().flat_map(|text| text.split("\n- says: ").skip(1));
-    sections.filter(|rest| rest.contains("\n  run:")).map(|rest| {
-        let mut lines = rest.lines();
-        let says = lines.next().unwrap();
-        let fields: Vec<&str> = lines.take_while(|line| line.starts_with(' ')).collect();
-        serde_saphyr::from_str(&format!("  says: {says}\n{}", fields.join("\n"))).unwrap()
-    })
-}
-
 /// No value takes the punctuation of its sentence along, and no `namespace/name` stands where kubectl wants a name.
 #[test]
 fn commands_filled_from_their_own_example_are_well_formed() {
     let verbs = "create secret|create|edit|delete|patch|get|describe|label|annotate|scale";
     let wants_name = Regex::new(&format!(r"kubectl (-n \S+ )?(({verbs}) [a-z][a-z0-9.-]*|-n) VALUE")).unwrap();
     let (mut words, mut wrong) = (WORDS.clone(), Vec::new());
-    for message in messages().filter(|message| message.says.names().next().is_some()) {
+    for message in
+        knowledge::all().messages().filter(|message| !message.run.is_empty() && message.says.names().next().is_some())
+    {
         let (_, found) = message.says.find(&message.seen.replace("\\\"", "\"")).unwrap();
         for (name, value) in found {
             let before = words.insert(name.clone(), "VALUE".to_owned()).unwrap();

@@ -1,4 +1,4 @@
-//! The second language: nothing lacks its translation, nothing changes but the words, and what is wide stays in line.
+//! The second language: no text but a fact lacks its translation, nothing changes but the words, and what is wide stays in line.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -48,6 +48,11 @@ fn unescaped(literal: &str) -> String {
     joined.replace("\\\"", "\"").replace("\\n", "\n").replace("\\\\", "\\")
 }
 
+/// The sentences of the facts. They may lack a translation, and are then shown in English.
+fn facts() -> BTreeSet<&'static str> {
+    knowledge::all().sentences().map(|sentence| sentence.template()).collect()
+}
+
 /// Everything that the program may tell a person.
 fn told() -> BTreeSet<String> {
     let say = Regex::new(r#"(?s)(?:say!|NotApplicable|NotOffered)\(\s*"((?:[^"\\]|\\.)*)""#).unwrap();
@@ -62,7 +67,7 @@ fn told() -> BTreeSet<String> {
     texts.extend(pages.filter_map(|mut block| block.template().map(str::to_owned)));
     let tables = overview::of(checks::ALL).into_iter();
     let tables = tables.flat_map(|table| table.columns.iter().chain([&table.title]).copied());
-    texts.extend(knowledge::all().sentences().map(|sentence| sentence.template().to_owned()));
+    texts.extend(facts().into_iter().map(str::to_owned));
     let fixed = Area::ALL.iter().map(|area| area.title()).chain(Row::ALL.iter().map(|row| row.describe()));
     let lacks = Format::ALL.iter().map(|format| format.lacks());
     texts.extend(tables.chain(fixed).chain(lacks).map(str::to_owned));
@@ -96,7 +101,8 @@ fn collect(text: &Text, texts: &mut BTreeSet<String>) {
 fn no_text_lacks_its_translation() {
     // What is nothing but placeholders needs none.
     let prose = |text: &String| text.chars().any(|c| c.is_ascii_alphabetic());
-    let lacks = |text: &String| translation(Lang::Chinese, text).is_none();
+    let facts = facts();
+    let lacks = |text: &String| translation(Lang::Chinese, text).is_none() && !facts.contains(text.as_str());
     let lacking: Vec<String> = told().into_iter().filter(prose).filter(lacks).collect();
     assert!(lacking.is_empty(), "{} lack their translation:\n{}", lacking.len(), lacking.join("\n"));
 }

@@ -27,6 +27,7 @@ mod formats;
 mod guard;
 mod happens;
 mod hostile;
+mod knowledge;
 mod languages;
 mod lease;
 mod live;

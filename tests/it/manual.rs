@@ -426,12 +426,10 @@ fn what_the_pages_list_is_complete() {
 #[test]
 fn facts_have_the_form_that_is_described() {
     let read = |text: &str| serde_saphyr::from_str::<Value>(text).unwrap();
-    let files = fs::read_dir(root().join("src/knowledge")).unwrap().map(|entry| entry.unwrap().path());
-    let files = files.filter(|path| path.extension().is_some_and(|extension| extension == "yaml"));
-    let known: Vec<Value> = files.map(|path| read(&fs::read_to_string(path).unwrap())).collect();
+    let known = &crate::knowledge::DOCUMENTS;
     let page = page("knowledge.md");
     let mut lists = BTreeSet::new();
-    for example in blocks(&page).iter().map(|block| read(&block.text)) {
+    for example in blocks(&page).iter().filter(|block| block.language == "yaml").map(|block| read(&block.text)) {
         for (list, entries) in example.as_object().unwrap() {
             let shown = keys(entries);
             let used: BTreeSet<&str> = known.iter().flat_map(|file| keys(&file[list])).collect();
@@ -441,7 +439,7 @@ fn facts_have_the_form_that_is_described() {
             lists.insert(list.clone());
         }
     }
-    let all: BTreeSet<&str> = known.iter().flat_map(keys).filter(|list| *list != "product").collect();
+    let all: BTreeSet<&str> = known.iter().flat_map(keys).collect();
     assert_eq!(lists.iter().map(String::as_str).collect::<BTreeSet<_>>(), all);
 }
 

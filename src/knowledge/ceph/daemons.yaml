@@ -1,0 +1,274 @@
+messages:
+- id: ceph-cannot-send-after-transport-endpoint-shutdown
+  says: 'Cannot send after transport endpoint shutdown'
+  weak: true
+  means: Ceph has put this client on its blocklist, so nothing that it sends is accepted
+  cure: See why; a node that was fenced or an evicted client is listed there. Restart the pod or reboot the node, which gives it a new address entry. Remove an entry by hand only after the node was rebooted.
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'if only this client is listed'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist rm <address>', if: 'only after its node was rebooted'}
+  seen: '(108) Cannot send after transport endpoint shutdown'
+  source: https://github.com/ceph/ceph-csi/issues/6142
+- id: ceph-cannot-start-new-thread
+  says: 'can''t start new thread'
+  in: ['rook-ceph']
+  lasts: true
+  means: 'the node forbids this pod further threads: its limit of processes is reached, or its container runtime is too old for the Ceph image'
+  cure: 'If the pod has run before with the same image, raise podPidsLimit of the kubelet on {node}. If the fault came with a new image, upgrade the container runtime and libseccomp on {node}.'
+  look: ['Node status.nodeInfo.containerRuntimeVersion']
+  seen: 'RuntimeError: can''t start new thread'
+  source: https://github.com/podman-container-tools/podman/issues/11862
+- id: ceph-cannot-start-new-thread-docker-node-forbids
+  says: 'can''t start new thread'
+  in: ['rook-ceph']
+  if: ['Node status.nodeInfo.containerRuntimeVersion has docker']
+  lasts: true
+  means: 'Docker on this node ({value}) forbids the system call by which newer Ceph images start threads, as releases before 20.10.10 do'
+  cure: 'Upgrade Docker, runc and libseccomp on {node}. If Docker is newer already, raise the number of processes that a pod may have (podPidsLimit of the kubelet).'
+  seen: 'RuntimeError: can''t start new thread'
+  source: https://github.com/moby/moby/issues/42680
+- id: ceph-caught-signal-illegal-instruction
+  says: 'Caught signal (Illegal instruction)'
+  lasts: true
+  means: 'the processor of this node, or the CPU type of the virtual machine, lacks instructions that the Ceph image uses'
+  cure: 'Set the CPU type of the virtual machine to host and power it off and on. On old or small hardware use an image that was built for it, or place the daemon on another node. The data is whole.'
+  run:
+  - {reads: 'grep -m1 "model name" /proc/cpuinfo', on: '{node}'}
+  seen: '*** Caught signal (Illegal instruction) ** in thread 7f4b6c1fd700 thread_name:ceph-osd'
+  source: https://github.com/ceph/ceph/blob/main/src/global/signal_handler.cc
+- id: ceph-changing-ownership-permission-denied
+  says: 'changing ownership of ''{path}'': Permission denied'
+  in: [rook-ceph]
+  means: SELinux on the node forbids the pod to write into the folder below dataDirHostPath
+  cure: Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged), so that Ceph pods may write there. The pods are recreated by themselves. On OpenShift use operator-openshift.yaml, which has it.
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux (the pods of Ceph restart and run privileged)'}
+  - {reads: 'getenforce', on: '{node}'}
+  seen: 'chown: changing ownership of ''/var/lib/ceph/mon/ceph-a'': Permission denied'
+  source: https://github.com/rook/rook/issues/3485
+- id: ceph-chown-changing-ownership-read-only-file-system
+  says: 'chown: changing ownership of ''{path}'': Read-only file system'
+  in: [rook-ceph]
+  lasts: true
+  means: 'the file system with {path} can only be read, mostly because the kernel found an error on its disk and stopped writing to it'
+  cure: 'Look in the kernel log of {node} for the error. Repair the file system that holds dataDirHostPath with fsck or xfs_repair while it is not mounted, or replace its disk. The data of the OSDs lies on other disks.'
+  run:
+  - {reads: 'dmesg -T | grep -iE "remount|read-only|i/o error"', on: '{node}'}
+  seen: 'chown: changing ownership of ''/var/lib/ceph/osd/ceph-1'': Read-only file system'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/spec.go
+- id: ceph-chown-invalid-user-ceph
+  says: 'chown: invalid user: ''ceph:ceph'''
+  in: [rook-ceph]
+  lasts: true
+  means: 'the image in spec.cephVersion.image has no user ceph, so it is not a full Ceph image'
+  cure: 'Set spec.cephVersion.image of the CephCluster to quay.io/ceph/ceph with the wanted release, or build your own image on top of that one.'
+  look: ['CephCluster spec.cephVersion.image']
+  run:
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the wanted release'}
+  seen: 'chown: invalid user: ''ceph:ceph'''
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/spec.go
+- id: ceph-configuration-option-may-not-modified-runtime
+  says: 'Configuration option ''{option}'' may not be modified at runtime'
+  lasts: true
+  means: '{option} takes effect only when a daemon starts, so it cannot be changed in a running one'
+  cure: 'Set it with `ceph config set` or under spec.cephConfig of the CephCluster, then restart the daemons it is for, one after the other.'
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set <section> {option} <value>', if: 'with the daemons that it is for, such as osd'}
+  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for one daemon after the other'}
+  seen: 'Configuration option ''osd_op_num_shards'' may not be modified at runtime'
+  source: https://github.com/ceph/ceph/blob/tentacle/src/common/config.cc
+- id: ceph-daemon-metric-collector-dump-asok-metrics
+  says: DaemonMetricCollector::dump_asok_metrics
+  releases: ceph <18.0.0
+  lasts: true
+  means: ceph-exporter of Ceph 17 is not finished and crashes, and this release of Rook starts it all the same
+  cure: Upgrade Rook to the newest 1.11 release or later, which starts the exporter only with Ceph 18; or upgrade Ceph to 18. No data suffers. Archive the crash reports afterwards.
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after the upgrade'}
+  seen: '"(DaemonMetricCollector::dump_asok_metrics()+0x4e4) [0x5655544a3e04]",'
+  source: https://github.com/rook/rook/issues/11831
+- id: ceph-degraded-try-again-later
+  says: 'are degraded; try again later'
+  weak: true
+  means: 'the balancer waits, since it moves no data while copies are missing'
+  cure: 'Bring all PGs to active+clean; the balancer then goes on by itself. Until then full OSDs are not relieved.'
+  seen: '"optimize_result": "Some objects (0.012345) are degraded; try again later"'
+  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/balancer.rst
+- id: ceph-expected-clone-missing
+  says: ': expected clone {clone} {count} missing'
+  lasts: true
+  means: 'a snapshot of an object is listed, and its data is gone; the present data of the volume is not concerned'
+  cure: 'Delete the snapshot if nobody needs it; otherwise copy from it what can still be read. "ceph pg repair" does not bring the data back. If the scrub error stays, stop the OSDs of the PG one after the other and take the entry out with ceph-objectstore-tool, remove-clone-metadata.'
+  seen: 'scrub 2.1a 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:head : expected clone 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:1b 1 missing'
+  source: https://github.com/ceph/ceph/blob/main/doc/man/8/ceph-objectstore-tool.rst
+- id: ceph-failed-open-pid-file
+  says: 'failed to open pid file ''{file}'''
+  lasts: true
+  means: 'pid_file is set to {file}, and the container has no such folder or may not write there'
+  cure: 'Take pid_file out of the ConfigMap rook-config-override; daemons in containers need none. Then delete the pods that do not start.'
+  run:
+  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then, for one such daemon after the other'}
+  seen: 'open: failed to open pid file ''/var/run/ceph/osd/0.pid'': (2) No such file or directory'
+  source: https://github.com/ceph/ceph/blob/v20.2.0/src/global/pidfile.cc
+- id: ceph-feature-set-mismatch-my-server-missing
+  says: 'feature set mismatch, my {mine} < server''s {theirs}, missing {missing}'
+  lasts: true
+  means: 'the kernel of this node is too old for what Ceph demands of its clients (missing feature {missing})'
+  cure: 'Upgrade the kernel of the node; 4.5 or newer suffices for 400000000000000. If that is impossible, "ceph osd crush tunables hammer" lets such kernels in again, but it moves much data.'
+  look: ['Node status.nodeInfo.kernelVersion']
+  run:
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush tunables hammer', if: 'if the kernel cannot be upgraded (much data moves)'}
+  seen: 'libceph: mon2 10.0.0.3:6789 feature set mismatch, my 106b84a842a42 < server''s 40106b84a842a42, missing 400000000000000'
+  source: https://github.com/canonical/lxd/issues/3716
+- id: ceph-filesystem-argument-required-when-there-more
+  says: 'filesystem argument is required when there is more than one file system'
+  releases: 'ceph >=17.2.7'
+  lasts: true
+  means: 'the command for scheduled snapshots does not name the filesystem, and the cluster has several'
+  cure: 'Add --fs and the name of the filesystem to the "ceph fs snap-schedule" command, also in your scripts.'
+  seen: 'Error EINVAL: filesystem argument is required when there is more than one file system'
+  source: https://github.com/ceph/ceph/blob/main/doc/releases/reef.rst
+- id: ceph-got-signal-terminated
+  says: got signal Terminated
+  weak: true
+  means: 'the kubelet ended the daemon: its liveness probe failed, or its pod was deleted, moved or changed'
+  cure: If its liveness probe failed, give the daemon a way to the mons and enough CPU. Rook before 1.14.12 and 1.15.4 also ends MDS whose mons answer slowly; upgrade it.
+  seen: mds.podstorage-a *** got signal Terminated ***
+  source: https://github.com/rook/rook/issues/14399
+- id: ceph-image-group
+  says: 'image is in a group - not'
+  lasts: true
+  means: 'the image belongs to a group, such as one that was made for a snapshot of several volumes, and cannot be deleted before it leaves that'
+  cure: 'Delete the VolumeGroupSnapshot or the group replication if nobody needs it. For a group that is left over, use "rbd group ls" and "rbd group image rm".'
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd group ls {pool}'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd group image rm {pool}/<group> {pool}/<image>', if: 'for a group that is left over (the image stays)'}
+  seen: 'librbd::api::Trash: move: image is in a group - not moving to trash'
+  source: https://github.com/ceph/ceph/blob/main/doc/releases/squid.rst
+- id: ceph-no-valid-command-found-closest-matches
+  says: 'no valid command found; {count} closest matches:'
+  weak: true
+  means: 'a command does not exist in the Ceph release that runs, mostly as the toolbox or operator is newer than the cluster'
+  cure: 'Compare "ceph versions" with the image of the toolbox, and finish the upgrade of the cluster or use a toolbox of the same release.'
+  seen: 'no valid command found; 10 closest matches:'
+  source: https://github.com/ceph/ceph/blob/main/src/pybind/ceph_argparse.py
+- id: ceph-old-style-section-name-found
+  says: 'old-style section name(s) found: {section}'
+  weak: true
+  means: 'the ConfigMap rook-config-override has a section [{section}], which Ceph ignores, so its settings have no effect'
+  cure: 'Put a dot between type and name of the daemon, as in [osd.0], then delete the pods that are to take the settings.'
+  run:
+  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then, for one such daemon after the other'}
+  seen: 'ERROR! old-style section name(s) found: osd0. Please use the new style section names that include a period.'
+  source: https://github.com/ceph/ceph/blob/v20.2.0/src/common/config.cc
+- id: ceph-parse-error-expected-line-position
+  says: 'parse error: expected {...} in line {line} at position'
+  lasts: true
+  means: 'the ceph.conf that Rook writes has a line {line} which Ceph cannot read: it comes from the ConfigMap rook-config-override, mostly for a last line without a newline'
+  cure: 'Correct the text in the ConfigMap rook-config-override (with Helm configOverride in the values of rook-ceph-cluster): one setting a line, and a newline after the last. Then delete the pods that crash. Restart no daemon that still runs before that, or it ends the same way.'
+  run:
+  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the text is right, for each pod that crashes'}
+  seen: "global_init: error reading config file. parse error: expected '<empty_line>' in line 10 at position 21"
+  source: https://github.com/gavinmcfall/home-ops/pull/1950
+- id: ceph-parse-error-setting
+  says: 'parse error setting "{option}" to "{value}"'
+  lasts: true
+  means: 'the ConfigMap rook-config-override gives {option} the value {value}, which Ceph cannot read, so the default holds'
+  cure: 'Correct {option} in the ConfigMap rook-config-override, or remove it there; numbers stand without a unit, sizes as 4294967296. Then restart the daemons, one after the other.'
+  run:
+  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
+  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for one daemon after the other'}
+  seen: 'parse error setting "osd_max_backfills" to "many"'
+  source: https://github.com/ceph/ceph/blob/main/src/common/config.cc
+- id: ceph-permission-denied-var-lib-ceph-crash
+  says: 'Permission denied: ''/var/lib/ceph/crash'''
+  in: [rook-ceph-crashcollector]
+  lasts: true
+  means: SELinux keeps the crash collector from its folder on the node
+  cure: Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged). Ceph itself works without the collector; only crash reports are missing.
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux (the pods of Ceph restart and run privileged)'}
+  - {reads: 'getenforce', on: '{node}'}
+  seen: 'OSError: [Errno 13] Permission denied: ''/var/lib/ceph/crash'''
+  source: https://github.com/rook/rook/issues/5031
+- id: ceph-pthread-create-failed-error-1
+  says: 'pthread_create failed with error 1'
+  unless: 'failed with error 11'
+  lasts: true
+  means: 'the container runtime or kernel of this node is too old for the new Ceph image and forbids it to start threads'
+  cure: 'Upgrade Docker to 20.10.10, containerd or libseccomp on {node}, or its whole system (Ubuntu 18.04 is too old). Until then set spec.cephVersion.image back to v17.2.7 or v18.2.2, whose images are older, if you come from there.'
+  look: ['Node status.nodeInfo.containerRuntimeVersion', 'CephCluster spec.cephVersion.image']
+  run:
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.2"}}}''', if: 'if you come from Ceph 18.2.2 or an earlier 18'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.7"}}}''', if: 'if you come from Ceph 17, and no daemon has run 18'}
+  seen: 'Thread::try_create(): pthread_create failed with error 1'
+  source: https://github.com/ceph/ceph/pull/56932
+- id: ceph-pthread-create-failed-error-11
+  says: pthread_create failed with error 11
+  lasts: true
+  means: 'the daemon may not start another thread: the limit of processes of its pod or node is reached'
+  cure: Raise podPidsLimit in the configuration of the kubelet, or pids_limit of CRI-O, on {node}, and restart it there. If the whole node is at its limit, look for what starts so many threads and at kernel.pid_max.
+  run:
+  - {reads: 'cat /proc/sys/kernel/pid_max; ps -eLf | wc -l', on: '{node}'}
+  seen: 'Thread::try_create(): pthread_create failed with error 11'
+  source: https://github.com/ceph/ceph/blob/main/src/common/Thread.cc
+- id: ceph-pull-image-quay-ceph-v17-2-9
+  says: 'Failed to pull image "quay.io/ceph/ceph:v17.2.9'
+  means: 'Ceph 17.2.9 was published without container images'
+  cure: 'Set spec.cephVersion.image of the CephCluster to v17.2.8, or upgrade to 18.2 if this Rook release supports it. The daemons that run are not touched.'
+  run:
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.8"}}}''', if: 'to the last Ceph 17 that has an image'}
+  seen: 'Failed to pull image "quay.io/ceph/ceph:v17.2.9": rpc error: code = NotFound desc = failed to pull and unpack image "quay.io/ceph/ceph:v17.2.9": not found'
+  source: https://github.com/ceph/ceph/blob/main/doc/releases/quincy.rst
+- id: ceph-pull-image-quay-ceph-v18-2-3
+  says: 'Failed to pull image "quay.io/ceph/ceph:v18.2.3'
+  means: 'Ceph 18.2.3 was never released; its number was given up for 18.2.4'
+  cure: 'Set spec.cephVersion.image of the CephCluster to v18.2.7 or newer. The daemons that run are not touched.'
+  run:
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'to this release or a newer one'}
+  seen: 'Failed to pull image "quay.io/ceph/ceph:v18.2.3": rpc error: code = NotFound desc = failed to pull and unpack image "quay.io/ceph/ceph:v18.2.3": not found'
+  source: https://github.com/ceph/ceph/blob/main/doc/releases/reef.rst
+- id: ceph-snapshot-pending-clones
+  says: 'snapshot ''{snapshot}'' has pending clones'
+  means: 'a volume is still being copied from snapshot {snapshot}, so it cannot be deleted yet'
+  cure: 'Wait until the copy is finished. If it stands still, ask for its state with "ceph fs clone status"; a clone that nobody needs can be ended with "ceph fs clone cancel".'
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone status {filesystem} <clone> --group_name csi', if: 'if it stands still'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone cancel {filesystem} <clone> --group_name csi', if: 'if nobody needs the clone'}
+  seen: 'Error EAGAIN: snapshot ''csi-snap-1f2e'' has pending clones'
+  source: https://github.com/ceph/ceph-csi/issues/1761
+- id: ceph-too-many-objects-misplaced
+  says: 'Too many objects ({share} > {limit}) are misplaced'
+  weak: true
+  means: 'the balancer waits, as more data is on its way already than it may move at once'
+  cure: 'Wait until the PGs are active+clean; this is no fault. If it has to go faster, raise target_max_misplaced_ratio of the mgr.'
+  look: ['Setting target_max_misplaced_ratio']
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mgr target_max_misplaced_ratio 0.07', if: 'if it has to go faster, and it is lower'}
+  seen: '"optimize_result": "Too many objects (0.071234 > 0.050000) are misplaced; try again later"'
+  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/balancer.rst
+- id: ceph-unable-open-config-file-search-list
+  says: 'unable to open config file from search list {file}'
+  lasts: true
+  means: 'the container has no {file}: the volume that should bring it is empty or is not mounted there'
+  cure: 'Look with "kubectl describe pod" for the volume of /etc/ceph and for the ConfigMap rook-config-override that it comes from. Create the ConfigMap empty if it is gone, or restart the operator, which makes it again. Then delete the pod.'
+  run:
+  - {changes: 'kubectl -n {ns} create configmap rook-config-override --from-literal=config=', if: 'if the ConfigMap is gone'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then'}
+  seen: 'global_init: unable to open config file from search list /etc/ceph/ceph.conf'
+  source: https://github.com/ceph/ceph/blob/v20.2.0/src/global/global_init.cc
+- id: ceph-xfs-superblock-unknown-compatible-features
+  says: 'XFS ({device}): Superblock has unknown {kind} compatible features'
+  lasts: true
+  means: 'the kernel of this node is older than the mkfs.xfs of the CSI image that formatted the volume, and does not know its XFS features'
+  cure: 'Upgrade the kernel of the node, or run the pod on a node with a newer one. For new volumes set csi.storage.k8s.io/fstype to ext4, or mkfsOptions such as "-m reflink=0", in the StorageClass.'
+  look: ['Node status.nodeInfo.kernelVersion', 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/fstype']
+  run:
+  - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with fstype ext4 in the file'}
+  seen: 'XFS (rbd0): Superblock has unknown read-only compatible features (0x4) enabled.'
+  source: https://github.com/ceph/ceph-csi/issues/966

@@ -1,0 +1,386 @@
+# Within a step the first match wins, so specific patterns come before general ones.
+failures:
+- id: ceph-osd-start-oomkilled
+  step: osd-start
+  says: ['OOMKilled']
+  means: it was killed for memory
+  cure: 'raise the OSD''s memory limit in spec.resources of the CephCluster, or free memory on its node'
+  run:
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"osd":{"limits":{"memory":"8Gi"}}}}}''', if: 'if the limit is lower, and no device set has its own'}
+  lacks: [PodLives]
+  seen: OOMKilled
+  source: https://kubernetes.io/docs/tasks/configure-pod-container/assign-memory-resource/
+- id: ceph-osd-start-enospc-bluestore
+  step: osd-start
+  says: ['ENOSPC from bluestore', 'No space left on device']
+  means: its disk is full to the last byte
+  cure: 'add space first: grow the disk or PVC of the OSD, then restart it; delete nothing on the disk'
+  run:
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when its disk or PVC has grown'}
+  lacks: [Space]
+  seen: ' ** ERROR: osd init failed: (28) No space left on device'
+  source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
+- id: ceph-osd-start-no-key-available-passphrase
+  step: osd-start
+  says: ['No key available with this passphrase']
+  means: its encrypted device does not open with the key that Rook has
+  cure: 'find the right key, or the data is lost: the Secret or the key management service was restored or rotated'
+  lacks: [Key]
+  alone: true
+  seen: No key available with this passphrase.
+  source: https://github.com/rook/rook/pull/11338
+- id: ceph-osd-start-failed-read-label-dev
+  step: osd-start
+  says: ['failed to read label for /dev/ceph-']
+  means: its logical volume is not active on the node, as it may be after a reboot
+  cure: activate the logical volumes on the node (vgchange -ay), then delete the pod; see to it that lvm2 does so at every boot (its services, and the filters in lvm.conf). Only if vgs does not show the volume group there, its disk is missing
+  run:
+  - {changes: 'vgchange -ay', on: '{node}'}
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the volumes are active'}
+  lacks: []
+  seen: 'stderr: failed to read label for /dev/ceph-839de169-4203-4156-811e-931a05741e95/osd-block-cec8622b-290f-49fd-84fa-29420d025686: (2) No such file or directory'
+  source: https://github.com/rook/rook/issues/5027
+- id: ceph-osd-start-no-disk-found-osd
+  step: osd-start
+  says: ['no disk found with OSD ID', 'with osd_fsid', 'failed to read label for']
+  means: 'no disk of its node carries this OSD: gone, renamed, wiped or prepared again'
+  cure: 'look for the disk on the host (lsblk, ceph-volume lvm list, ceph-volume raw list); if it is gone for good, replace the OSD by Rook''s procedure'
+  run:
+  - {reads: 'lsblk -f', on: '{node}'}
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk is back'}
+  - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-{osd} --replicas=0', if: 'if it is gone for good'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'then, so that Ceph copies its data elsewhere'}
+  lacks: []
+  alone: true
+  seen: no disk found with OSD ID 3
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/spec.go
+- id: ceph-osd-start-my-id
+  step: osd-start
+  says: ['!= my id']
+  means: its disk holds another OSD
+  cure: find out which device belongs to which OSD (ceph-volume raw list on the host) before anything else
+  run:
+  - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
+  - {reads: 'ceph-volume raw list', on: '{node}', if: 'where ceph-volume is installed'}
+  lacks: []
+  alone: true
+  seen: debug 2025-03-01T08:00:00.000+0000 7f1c2d3e4f00 -1 OSD id 3 != my id 4
+  source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
+- id: ceph-osd-start-mkfs-failed-17-file
+  step: osd-start
+  says: ['mkfs failed, (17) File exists', '_read_fsid unparsable uuid']
+  means: its directory holds what an earlier installation left
+  cure: clean dataDirHostPath of that OSD on the host, only if no cluster needs what is in it, then restart the operator
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the directory is cleaned'}
+  lacks: []
+  alone: true
+  seen: bluestore(/var/lib/rook/osd17) mkfs failed, (17) File exists
+  source: https://github.com/rook/rook/issues/928
+- id: ceph-osd-start-lock-fsid-failed
+  step: osd-start
+  says: ['_lock_fsid failed to lock']
+  means: another process still holds its disk
+  cure: kill the old ceph-osd process of this OSD on its node (pgrep -af ceph-osd, then kill the older one), or reboot the node. It belongs to a deleted pod, or to a container that the runtime lost at its restart. The new pod then starts by itself; no data is lost
+  run:
+  - {reads: 'ps -o pid,lstart,args -C ceph-osd', on: '{node}'}
+  - {disrupts: 'kill <pid>', on: '{node}', if: 'for the older of two processes of osd.{osd}'}
+  lacks: []
+  alone: true
+  seen: bluestore(/var/lib/ceph/osd/ceph-1) _lock_fsid failed to lock /var/lib/ceph/osd/ceph-1/fsid (is another ceph-osd still running?)(11) Resource temporarily unavailable
+  source: https://github.com/rook/rook/issues/7943
+- id: ceph-osd-start-unable-find-any-ipv4
+  step: osd-start
+  says: ['unable to find any IPv4 address in networks', 'unable to find any IPv6 address in networks']
+  means: its pod has no address of the storage network
+  cure: compare the addresses of the pod with public_network and cluster_network, and with the network attachments
+  lacks: [Attached, Multus, StorageNetwork]
+  seen: 'unable to find any IPv6 address in networks ''fd00:20::/64'' interfaces '''''
+  source: https://github.com/rook/rook/issues/12670
+- id: ceph-osd-start-unable-obtain-rotating-service
+  step: osd-start
+  says: ['unable to obtain rotating service keys']
+  means: 'it gets no service keys: its clock is wrong, or the monitors do not answer'
+  cure: 'compare the clock of its node with the monitors'', then look at the monitors'
+  run:
+  - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
+  - {reads: 'chronyc tracking', on: '{node}'}
+  lacks: [Clock, MonClock, Quorum]
+  seen: osd.3 0 unable to obtain rotating service keys; retrying
+  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+- id: ceph-osd-start-handle-auth-bad-method
+  step: osd-start
+  says: ['handle_auth_bad_method', 'init authentication failed', 'monclient: keyring not found', 'osd init failed: (1) Operation not permitted']
+  means: the monitors reject its key
+  cure: 'compare the key in the OSD''s directory with the one of `ceph auth get`; a restart of its pod fetches the key again, unless this image cannot read keys of a newer Ceph'
+  run:
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if the keys differ'}
+  lacks: [OsdMap]
+  seen: ' ** ERROR: osd init failed: (1) Operation not permitted'
+  source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
+- id: ceph-osd-start-authenticate-timed-out
+  step: osd-start
+  says: ['authenticate timed out']
+  means: the monitors do not answer it
+  cure: fix the network from node to monitors (ports 3300 and 6789)
+  run:
+  - {changes: 'firewall-cmd --add-service=ceph-mon && firewall-cmd --permanent --add-service=ceph-mon', on: 'each node with a mon', if: 'if firewalld closes the ports'}
+  lacks: [Quorum, PodReached, StorageNetwork]
+  seen: 'monclient(hunting): authenticate timed out after 300'
+  source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-common-issues.md
+- id: ceph-osd-start-input-output-error
+  step: osd-start
+  says: ['Input/output error']
+  means: its disk fails to read or write
+  cure: 'look at the disk on the host (kernel log, SMART); if it is dead, replace the OSD by Rook''s procedure once its data is safe'
+  run:
+  - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]"', on: '{node}'}
+  - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-{osd} --replicas=0', if: 'if the disk is dead'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'then, so that Ceph copies its data elsewhere'}
+  lacks: []
+  alone: true
+  seen: ' ** ERROR: osd init failed: (5) Input/output error'
+  source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
+- id: ceph-osd-start-corruption
+  step: osd-start
+  says: ['Corruption:']
+  means: its database is damaged
+  cure: leave the OSD down while other copies recover, then recreate it; repair it only if its data has no other copy
+  run:
+  - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-{osd} --replicas=0', if: 'if every PG is active without it'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'then, so that Ceph copies its data elsewhere'}
+  lacks: []
+  alone: true
+  seen: 'Corruption: error in middle of record'
+  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-mon.rst
+- id: ceph-osd-start-startup-probe-failed
+  step: osd-start
+  says: ['Startup probe failed']
+  means: the kubelet ends it again and again, as its startup probe fails
+  cure: 'Let the startup probe wait longer: failureThreshold 720 gives an OSD two hours to start, the default since Rook 1.9.3. The change makes Rook restart all OSDs. Do not delete the pod afterwards, as its start would begin again'
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"startupProbe":{"osd":{"probe":{"initialDelaySeconds":10,"periodSeconds":10,"timeoutSeconds":5,"failureThreshold":720}}}}}}''', if: 'or without an editor, if all OSDs may restart, which Rook does after this change'}
+  seen: 'Startup probe failed: ceph daemon health check failed with the following output'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/prober/prober.go
+- id: ceph-osd-start-admin-socket-invalid-command
+  step: osd-start
+  says: ['admin_socket: invalid command']
+  means: the kubelet ends it again and again, as its liveness probe fails while it is still starting
+  cure: 'Disable the liveness probe of the OSDs until they have started: replaying their log can take long. Then enable it again. Each of these changes makes Rook restart all OSDs, and an OSD that is starting begins again'
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":true}}}}}''', if: 'or without an editor, if all OSDs may restart, which Rook does after this change'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":false}}}}}''', if: 'when all OSDs are up and the PGs are clean, as this restarts them again'}
+  seen: 'Liveness probe failed: no valid command found; 10 closest matches: 0 1 2 abort assert config diff admin_socket: invalid command'
+  source: https://github.com/rook/rook/issues/9283
+- id: ceph-osd-start-liveness-probe-failed
+  step: osd-start
+  says: ['Liveness probe failed']
+  means: the kubelet ends it again and again, as its liveness probe fails
+  cure: 'Disable the liveness probe of the OSDs until they have started: replaying their log can take long. Then enable it again. Each of these changes makes Rook restart all OSDs, and an OSD that is starting begins again'
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":true}}}}}''', if: 'or without an editor, if all OSDs may restart, which Rook does after this change'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":false}}}}}''', if: 'when all OSDs are up and the PGs are clean, as this restarts them again'}
+  seen: 'Liveness probe failed: ceph daemon health check failed with the following output'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/prober/prober.go
+- id: ceph-osd-ports-6-0-16
+  step: osd-ports
+  says: ['6.0.16-', '6.0.17-', '6.0.18-']
+  means: lets several sockets of an OSD have the same port, so answers get lost
+  cure: 'Boot the nodes, one by one, with another kernel: go back to the one before the last update, or on to a later release. Linux 6.0.16 to 6.0.18 have this fault. No OSD has to be made anew'
+  run:
+  - {disrupts: 'rpm-ostree rollback --reboot', on: 'each node with this kernel', if: 'with CoreOS, one node at a time'}
+  seen: '6.0.18-300.fc37.x86_64'
+  source: https://github.com/coreos/fedora-coreos-tracker/issues/1393
+- id: ceph-gateway-start-failed-use-ssl-certificate
+  step: gateway-start
+  says: ['failed to use ssl_certificate=', 'failed to add ssl_private_key=', 'no ssl_certificate configured for ssl', 'ssl_private_key was not found']
+  means: a gateway cannot use its certificate, and does not start
+  cure: check that certificate and key match and are complete
+  seen: 'failed to use ssl_certificate=/etc/ceph/private/rgw-cert.pem as a private key: no start line (PEM routines)'
+  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_asio_frontend.cc
+- id: ceph-osd-prepare-binary-lvm-does-not-exist
+  step: osd-prepare
+  says: ['binary "lvm" does not exist on the host']
+  means: lvm2 is not installed on the host
+  cure: install the package lvm2 on the host, then delete the job and restart the operator
+  seen: 'failed to configure devices: failed to initialize osd: binary "lvm" does not exist on the host, make sure lvm2 package is installed'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+- id: ceph-osd-prepare-failed-eagain-try-increasing
+  step: osd-prepare
+  says: ['failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr']
+  means: 'the host''s fs.aio-max-nr is used up'
+  cure: raise fs.aio-max-nr on the host (sysctl), then delete the job and restart the operator
+  seen: 'stderr: _aio_start io_setup(2) failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr'
+  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+- id: ceph-osd-prepare-osd-prepared-device
+  step: osd-prepare
+  says: ['an OSD was prepared on device']
+  means: a device was prepared and ceph-volume does not report it
+  cure: look at the device on the host; wipe it only if nothing on it is needed
+  seen: 'failed to configure devices: an OSD was prepared on device "/dev/sdb", but ceph-volume does not report it'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+- id: ceph-osd-prepare-different-ceph-cluster
+  step: osd-prepare
+  says: ['a different ceph cluster']
+  means: its device holds an OSD of another Ceph cluster
+  cure: wipe the device only if that cluster (fsid in the log) is really gone, or give the PVC another volume
+  seen: 'skipping osd.3: "f4a0ae55-0b96-4304-a4cc-2f2f3d13a341" belonging to a different ceph cluster "1c0de000-0000-4000-8000-000000000001"'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+- id: ceph-osd-prepare-incomplete-prepare-consider-wiping
+  step: osd-prepare
+  says: ['(incomplete prepare? consider wiping the disks)']
+  means: its device was only partly prepared
+  cure: wipe the device if no OSD ever ran on it, then delete the job and restart the operator
+  seen: 'skipping since no instance of osd.4 is running on ceph cluster "1c0de000-0000-4000-8000-000000000001" (incomplete prepare? consider wiping the disks)'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+- id: ceph-osd-prepare-failed-run-ceph-volume
+  step: osd-prepare
+  says: ['failed to run ceph-volume']
+  means: ceph-volume failed
+  cure: repair what ceph-volume names, then delete the job and restart the operator
+  seen: 'failed to configure devices: failed to initialize devices: failed to run ceph-volume. command ''ceph-volume --log-path /tmp/ceph-log raw prepare --bluestore --data /dev/sde'' failed: (5) Input/output error: exit status 1'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+- id: ceph-osd-prepare-authenticate-timed-out
+  step: osd-prepare
+  says: ['authenticate timed out']
+  means: the monitors did not answer
+  cure: fix the network from this node to the monitors; the job runs again
+  seen: 'monclient(hunting): authenticate timed out after 300'
+  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+- id: ceph-device-choice-lvm-detected
+  step: device-choice
+  says: ['LVM detected', 'extents) on vgs']
+  means: LVM has the disk
+  cure: remove the volume group if nothing in it is needed, or choose another disk
+  seen: 'I | cephosd: skipping device "sdb": ["LVM detected", "Insufficient space (<10 extents) on vgs"].'
+  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+- id: ceph-device-choice-id-bus
+  step: device-choice
+  says: ['id_bus']
+  means: 'ceph-volume refuses the disk''s bus, like USB since Ceph 18.2.4'
+  cure: 'add a udev rule with ENV{ID_BUS}="scsi" for this disk on that node'
+  seen: 'cephosd: skipping device "sda": ["id_bus"].'
+  source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/util/device.py
+- id: ceph-device-choice-5gb
+  step: device-choice
+  says: ['<5GB']
+  means: it is too small
+  cure: take it out of the list
+  seen: 'I | cephosd: skipping device "sdd": ["Insufficient space (<5GB)"].'
+  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+- id: ceph-device-choice-read-only
+  step: device-choice
+  says: ['read-only', 'removable', 'locked', 'Device type']
+  means: this kind of device cannot be used
+  cure: take it out of the list
+  seen: 'cephosd: skipping device "dm-8": ["Device type is not acceptable. It should be raw device or partition"].'
+  source: https://github.com/rook/rook/issues/15861
+- id: ceph-device-choice-gpt-partition-table-damaged
+  step: device-choice
+  says: ['GPT partition table is damaged', 'Invalid partition data!']
+  means: only its beginning was wiped, and the copy of the partition table at its end is left
+  cure: run sgdisk --zap-all if nothing on the disk is needed
+  seen: 'Caution: invalid main GPT header, but valid backup; regenerating main header from backup! Invalid partition data!'
+  source: https://github.com/rook/rook/issues/5365
+- id: ceph-device-choice-encrypted-osd-partition
+  step: device-choice
+  says: ['encrypted OSD on partition']
+  means: an encrypted OSD takes a whole disk
+  cure: name a disk, or set encryptedDevice of spec.storage to false
+  seen: 'I | cephosd: partition "sdb1" is not picked because encrypted OSD on partition is not allowed'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+- id: ceph-device-choice-used-ceph-disk
+  step: device-choice
+  says: ['Used by ceph-disk']
+  means: by that word ceph-volume takes it for a disk of ceph-disk
+  cure: give the partition a label without the word ceph (sgdisk --change-name), and name its new path in spec.storage
+  seen: 'I | cephosd: skipping device "sdb5": ["Used by ceph-disk"].'
+  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+- id: ceph-device-choice-parent-bluestore-device-label
+  step: device-choice
+  says: ['Parent has BlueStore device label', 'Failed to determine if']
+  means: it may hold data of an OSD that runs
+  cure: do not wipe it before you know whose disk it is
+  seen: 'skipping device "sdb2": ["Parent has BlueStore device label"].'
+  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/util/device.py
+- id: ceph-device-choice-blue-store
+  step: device-choice
+  says: [BlueStore, 'GPT', 'Has partitions', FileSystem]
+  means: Rook takes only empty devices
+  cure: wipe it (an SSD with blkdiscard; other disks with sgdisk --zap-all and dd over 200 KiB each at 0, 1, 10, 100 and 1000 GiB, where BlueStore keeps its labels) if nothing on it is needed
+  seen: 'I | cephosd: skipping device "sdb": ["Has BlueStore device label"].'
+  source: https://github.com/rook/rook/issues/9646
+- id: ceph-mon-start-store
+  step: mon-start
+  says: ['Corruption:']
+  name: store
+  means: its store is damaged
+  cure: 'leave its data alone: while the others hold the quorum Rook replaces it with a monitor that copies theirs. Check the disk of its node'
+  seen: 'Corruption: error in middle of record'
+  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-mon.rst
+- id: ceph-mon-start-input-output-error
+  step: mon-start
+  says: ['Input/output error']
+  name: store
+  means: its disk fails
+  cure: repair or replace the disk below its data; while the others hold the quorum Rook can replace it with a monitor on another node
+  seen: 'error opening mon data directory at ''/var/lib/ceph/mon/ceph-a'': (5) Input/output error'
+  source: https://github.com/ceph/ceph/blob/main/src/ceph_mon.cc
+- id: ceph-mon-start-bind
+  step: mon-start
+  says: ['unable to bind to{...}Address already in use']
+  name: bind
+  means: another process holds its port on the node
+  cure: stop the process that holds port 3300 or 6789 on its node, or give that one another port; delete no monitor
+  run:
+  - {reads: 'ss -ltnp ''sport = :3300 or sport = :6789''', on: '{node}'}
+  - {disrupts: 'kill <pid>', on: '{node}', if: 'if nobody needs that process'}
+  seen: 'Processor -- bind unable to bind to v2:192.168.60.13:3300/0: (98) Address already in use'
+  source: https://github.com/ceph/ceph/blob/main/src/msg/async/AsyncMessenger.cc
+- id: ceph-mon-start-unable-bind-cannot-assign-requested
+  step: mon-start
+  says: ['unable to bind to{...}Cannot assign requested address']
+  name: bind
+  means: its address is on no interface of the pod
+  cure: 'give its pod the address back that the monitor is known by: restore the earlier network setting of the CephCluster, or the earlier address of the node; delete no monitor'
+  seen: 'Processor -- bind unable to bind to v2:10.96.29.108:3300/0: (99) Cannot assign requested address'
+  source: https://github.com/ceph/ceph/blob/main/src/msg/async/AsyncMessenger.cc
+- id: ceph-mon-start-unable-bind
+  step: mon-start
+  says: ['unable to bind to', 'unable to bind monitor to']
+  name: bind
+  means: it cannot bind its address
+  cure: free ports 3300 and 6789 on its node, and give its pod the address that the monitor is known by; delete no monitor
+  seen: unable to bind monitor to [v2:10.0.0.7:3300/0,v1:10.0.0.7:6789/0]
+  source: https://github.com/rook/rook/issues/6206
+- id: ceph-mon-placement-persistent-volume-claim
+  step: mon-placement
+  says: [PersistentVolumeClaim]
+  means: its volume is not bound
+  cure: 'repair what keeps its claim from being bound: the StorageClass in spec.mon.volumeClaimTemplate must exist and provide volumes; delete no monitor'
+  seen: '0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. preemption: 0/3 nodes are available'
+  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/pvc-cluster.md
+- id: ceph-mon-placement-volume-node-affinity
+  step: mon-placement
+  says: ['volume node affinity']
+  means: its volume is on another node
+  cure: let it run on the node or in the zone of its volume again; if that is gone for good, Rook fails it over while the others hold the quorum. Delete no monitor
+  seen: '0/3 nodes are available: 3 node(s) had volume node affinity conflict.'
+  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Advanced/ceph-mon-health.md
+- id: ceph-mon-placement-insufficient
+  step: mon-placement
+  says: [Insufficient]
+  means: too little CPU or memory is free
+  cure: make room on a node that may take it, or lower the requests in spec.resources.mon of the CephCluster; delete no monitor
+  seen: '0/3 nodes are available: 3 Insufficient memory.'
+  source: https://github.com/rook/rook/blob/release-1.20/deploy/charts/rook-ceph-cluster/values.yaml
+- id: ceph-mon-placement-anti-affinity
+  step: mon-placement
+  says: ['anti-affinity']
+  means: other nodes have a monitor
+  cure: provide a node without a monitor that spec.placement allows; delete no monitor
+  seen: '0/3 nodes are available: 3 node(s) didn''t match pod anti-affinity rules.'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go

@@ -1,0 +1,59 @@
+messages:
+- id: ceph-bad-crc-signature
+  says: '{address} bad crc/signature'
+  weak: true
+  means: 'a message between this node and the Ceph daemon at {address} arrived damaged; a network card, its offloading or memory alters data'
+  cure: 'See whether one node stands in all such lines. Turn off checksum offloading of its network card (ethtool -K) for a trial, update its firmware, and test its memory.'
+  run:
+  - {changes: 'ethtool -K <interface> rx off tx off', on: '{node}', if: 'for a trial, if this node stands in all such lines'}
+  seen: 'libceph: osd3 (1)10.0.0.13:6801 bad crc/signature'
+  source: https://github.com/torvalds/linux/blob/master/net/ceph/messenger_v1.c
+- id: ceph-libceph-bad-fsid-got
+  says: 'libceph: bad fsid, had {old} got {new}'
+  lasts: true
+  means: 'the kernel of this node still has volumes of the former cluster {old}, whose address now belongs to another one'
+  cure: 'Drain and reboot the node if the former cluster is gone for good: its volumes can no longer be unmounted in the normal way.'
+  run:
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the former cluster is gone for good'}
+  - {disrupts: 'systemctl reboot', on: '{node}', if: 'then'}
+  - {changes: 'kubectl uncordon {node}', if: 'when it is back'}
+  seen: 'libceph: bad fsid, had 3b3d279c-05ec-42e2-ab6e-28adcbfc3ce5 got 2e220e3f-e216-40b2-910d-b8f43d3606af'
+  source: https://github.com/ceph/ceph-container/pull/318
+- id: ceph-libceph-connect-error
+  says: 'libceph: connect {address} error -{code}'
+  weak: true
+  means: 'this node has no way to the Ceph daemon at {address} (error {code} of the kernel)'
+  cure: 'Repair the route or interface of this node to that network; with 113 a firewall or a dead host is on the way. Volumes on the node go on by themselves when the way is back.'
+  run:
+  - {reads: 'ip route get <address>', on: '{node}', if: 'with the address of the line, without its port'}
+  seen: 'libceph: connect (1)10.10.100.10:6789 error -101'
+  source: https://github.com/torvalds/linux/blob/master/net/ceph/messenger.c
+- id: ceph-libceph-osd-socket-closed-con-state
+  says: 'libceph: osd{id} {address} socket closed (con state'
+  unless: 'con state OPEN'
+  weak: true
+  means: 'this node reaches the monitors but not the OSD at {address}: it is down, or a firewall lets only the ports of the monitors through'
+  cure: 'Open TCP ports 6800 to 7568 from all nodes to all nodes with OSDs, also to those of an external cluster. If the OSD was only restarted, the line stops by itself.'
+  look: ['Pods {ns} app=rook-ceph-osd']
+  run:
+  - {changes: 'firewall-cmd --add-port=6800-7568/tcp && firewall-cmd --permanent --add-port=6800-7568/tcp', on: 'each node with OSDs', if: 'if firewalld closes them'}
+  seen: 'libceph: osd583 (1)10.106.20.41:6971 socket closed (con state V1_BANNER)'
+  source: https://github.com/ceph/ceph-csi/issues/1047
+- id: ceph-libceph-secret-too-big
+  says: 'libceph: secret too big'
+  lasts: true
+  means: 'the kernel of this node does not know the newer key type aes256k, so it mounts no volumes with such a key'
+  cure: 'Upgrade the nodes to Linux 7.0. Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Volumes that are mounted go on.'
+  look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to set keyType aes, keyRotationPolicy KeyGeneration, a higher keyGeneration and keepPriorKeyCountMax 1 or more'}
+  seen: 'libceph: secret too big 32'
+  source: https://github.com/torvalds/linux/blob/v6.12/net/ceph/crypto.c
+- id: ceph-session-lost-hunting-new-mon
+  says: 'session lost, hunting for new mon'
+  weak: true
+  means: 'the kernel of the node lost its connection to a mon and tries the next one'
+  cure: 'Nothing is wrong if "session established" follows at once, as after a restart of a mon. If it comes back every half minute, look at the network between this node and the ports 3300 and 6789 of the mons, and whether they have a quorum.'
+  look: ['Pods {ns} app=rook-ceph-mon']
+  seen: 'libceph: mon0 (1)10.0.0.1:6789 session lost, hunting for new mon'
+  source: https://github.com/torvalds/linux/blob/master/net/ceph/mon_client.c

@@ -1,0 +1,331 @@
+messages:
+- id: ceph-cannot-identify-monitors-contact-in-rbd-mirror
+  says: 'cannot identify monitors to contact'
+  in: ['rook-ceph-rbd-mirror', 'rbd-mirror']
+  means: 'the mirror daemon read the peer before the address of its monitors was stored, and does not read it again'
+  cure: 'Restart the mirror daemon. If it says the same again, the peer''s Secret has no mon_host. Make the bootstrap Secret on the other cluster anew, and import it.'
+  run:
+  - {disrupts: 'kubectl -n {ns} rollout restart deploy -l app=rook-ceph-rbd-mirror'}
+  seen: 'monclient: get_monmap_and_config cannot identify monitors to contact'
+  source: https://github.com/RamenDR/ramen/issues/1332
+- id: ceph-cannot-import-token-duplicate-site-name
+  says: 'cannot import token for duplicate site name'
+  lasts: true
+  means: 'both clusters call themselves by the same site name, and a peer must have another one'
+  cure: 'Give one of them another name with "rbd mirror pool peer bootstrap create --site-name", and import the new token.'
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer bootstrap create --site-name <site> {pool}', if: 'in one of the two clusters'}
+  seen: 'librbd::api::Mirror: peer_bootstrap_import: cannot import token for duplicate site name'
+  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+- id: ceph-could-not-tell-whether-mirroring-enabled
+  says: 'could not tell whether mirroring was enabled for {pool}'
+  in: [rook-ceph-rbd-mirror]
+  means: the address of this rbd-mirror pod is on Ceph's blocklist, mostly left over from fencing its node
+  cure: See whether the address of the node or pod is on the blocklist. Remove it only when the fencing is over and the node was rebooted, then restart the rbd-mirror pod.
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist rm <address>', if: 'when the fencing is over and the node was rebooted'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist range rm <cidr>', if: 'for a whole range'}
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-rbd-mirror', if: 'then'}
+  seen: 'rbd::mirror::ClusterWatcher:0x55c7af185ef0 read_pool_peers: could not tell whether mirroring was enabled for replicapool : (108) Cannot send after transport endpoint shutdown'
+  source: https://github.com/ceph/ceph-csi/issues/6142
+- id: ceph-error-accessing-remote-pool-2
+  says: 'error accessing remote pool {pool}: (2)'
+  in: [rook-ceph-rbd-mirror]
+  lasts: true
+  means: 'the other cluster has no pool named {pool}, and images are mirrored only between pools of the same name'
+  cure: 'Create a CephBlockPool of the same name there, with mirroring enabled, and exchange the bootstrap tokens again.'
+  seen: 'rbd::mirror::PoolReplayer: 0x5581 init: error accessing remote pool replicapool: (2) No such file or directory'
+  source: https://github.com/ceph/ceph/blob/tentacle/src/tools/rbd_mirror/PoolReplayer.cc
+- id: ceph-error-connecting-remote-cluster
+  says: 'error connecting to remote cluster:'
+  in: [rook-ceph-fs-mirror]
+  lasts: true
+  means: 'the mirror of the filesystem does not reach the monitors of the second cluster, or they refuse its key'
+  cure: 'Open ports 3300 and 6789 (and 6800 to 7568 for its OSDs) to the second cluster. If a rotated key is the reason, make a new bootstrap token there and write it into the Secret of spec.mirroring.peers.'
+  look: ['CephFilesystem/{filesystem} spec.mirroring.peers.secretNames']
+  run:
+  - {changes: 'kubectl -n {ns} patch secret <peer-secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'with a new token of the second cluster'}
+  seen: 'cephfs::mirror::PeerReplayer(afc319ba) init: error connecting to remote cluster: (110) Connection timed out'
+  source: https://github.com/ceph/ceph/blob/main/src/tools/cephfs_mirror/PeerReplayer.cc
+- id: ceph-error-connecting-remote-peer
+  says: 'error connecting to remote peer'
+  in: [rook-ceph-rbd-mirror]
+  lasts: true
+  means: 'the mirror does not reach the monitors of the second cluster, or they refuse its key'
+  cure: 'Open ports 3300 and 6789 and those of the OSDs (6800 to 7568) to the second cluster; its mons need addresses that are reachable from here, mostly host networking. If the key was rotated there, exchange the bootstrap token again.'
+  run:
+  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of the second cluster', if: 'if firewalld closes them'}
+  seen: 'rbd::mirror::PoolReplayer: init_rados: error connecting to remote peer uuid: 3f1c cluster: site-b client: client.rbd-mirror-peer: (110) Connection timed out'
+  source: https://github.com/ceph/ceph/blob/main/src/tools/rbd_mirror/PoolReplayer.cc
+- id: ceph-error-mounting-remote-filesystem
+  says: 'error mounting remote filesystem={fs}'
+  in: [rook-ceph-fs-mirror]
+  lasts: true
+  means: 'the second cluster has no running filesystem {fs}, or the mirror user may not mount it'
+  cure: 'Bring an MDS of {fs} to the state active in the second cluster. Then compare the caps of the mirror user there with "ceph fs authorize": it needs rwps on the whole filesystem.'
+  seen: 'cephfs::mirror::PeerReplayer(afc319ba) init: error mounting remote filesystem=myfs'
+  source: https://github.com/ceph/ceph/blob/main/src/tools/cephfs_mirror/PeerReplayer.cc
+- id: ceph-failed-initialize-remote-pool-poller-2
+  says: 'failed to initialize remote pool poller: (2)'
+  in: [rook-ceph-rbd-mirror]
+  lasts: true
+  means: 'mirroring is not enabled for this pool in the other cluster'
+  cure: 'Set mirroring.enabled of the CephBlockPool there to true, with the same mode as here. The daemon tries again by itself.'
+  look: ['CephBlockPool/{pool} spec.mirroring.mode']
+  run:
+  - {changes: 'kubectl -n <namespace> patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"<mode>"}}}''', if: 'in the other cluster, with the same mode as here'}
+  seen: 'rbd::mirror::PoolReplayer: 0x5581 init: failed to initialize remote pool poller: (2) No such file or directory'
+  source: https://github.com/ceph/ceph/blob/tentacle/src/tools/rbd_mirror/PoolReplayer.cc
+- id: ceph-failed-locate-remote-start-snapshot
+  says: 'failed to locate remote start snapshot'
+  in: [rook-ceph-rbd-mirror]
+  lasts: true
+  means: 'the snapshot from which this image was to be mirrored on is gone in the other cluster, so the copy can no longer be continued'
+  cure: 'Make sure that the other cluster has the valid data and is primary. Then let the copy here be made anew with `rbd mirror image resync POOL/IMAGE` in the toolbox of this cluster: it discards what this side has.'
+  seen: 'rbd::mirror::image_replayer::snapshot::Replayer: 0x5581 scan_remote_mirror_snapshots: failed to locate remote start snapshot: snap_id=812'
+  source: https://github.com/ceph/ceph/blob/tentacle/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
+- id: ceph-failed-open-local-parent-pool-2
+  says: 'failed to open local parent pool {pool}: (2)'
+  in: [rook-ceph-rbd-mirror]
+  lasts: true
+  means: 'the image is a clone of one in pool {pool}, and this cluster has no such pool'
+  cure: 'Mirror pool {pool} too: create it here under the same name and enable mirroring for it on both sides. Or flatten the image on the primary (rbd flatten), so that it needs no parent.'
+  run:
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten <pool-of-the-clone>/<image>', if: 'in the cluster with the primary image, if {pool} is not to be mirrored'}
+  seen: 'rbd::mirror::image_replayer::CreateImageRequest: 0x5581 validate_parent: failed to open local parent pool golden-images: (2) No such file or directory'
+  source: https://github.com/ceph/ceph/blob/tentacle/src/tools/rbd_mirror/image_replayer/CreateImageRequest.cc
+- id: ceph-failed-ping-remote-mirror-peer-1
+  says: 'failed to ping remote mirror peer: (1)'
+  in: [rook-ceph-rbd-mirror]
+  lasts: true
+  means: 'the user with which this cluster logs in at the other one may not write to the pool there'
+  cure: 'Make the bootstrap token anew: it belongs to client.rbd-mirror-peer, which needs the capability "profile rbd-mirror-peer" for mon and "profile rbd" for osd. See its rights in the toolbox of the other cluster.'
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.rbd-mirror-peer | grep caps', if: 'in the other cluster'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.rbd-mirror-peer mon ''profile rbd-mirror-peer'' osd ''profile rbd''', if: 'there, if they differ'}
+  seen: 'rbd::mirror::RemotePoolPoller: 0x5581 handle_mirror_peer_ping: failed to ping remote mirror peer: (1) Operation not permitted'
+  source: https://github.com/ceph/ceph/blob/tentacle/src/tools/rbd_mirror/RemotePoolPoller.cc
+- id: ceph-failed-retrieve-mirror-peer-uuid-remote-pool
+  says: 'failed to retrieve mirror peer uuid from remote pool'
+  in: [rook-ceph-rbd-mirror]
+  lasts: true
+  means: 'the second cluster does not list this one as its peer, so snapshots cannot be copied from there'
+  cure: 'Exchange the bootstrap tokens in both directions: write the token of each cluster into a Secret of the other, and name it in spec.mirroring.peers.secretNames of the CephBlockPool there.'
+  look: ['CephBlockPool/{pool} spec.mirroring.peers.secretNames']
+  run:
+  - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=token=<file> --from-literal=pool={pool}', if: 'in each cluster, with the token of the other in a file'}
+  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'then, to name it in spec.mirroring.peers.secretNames'}
+  seen: 'rbd::mirror::image_replayer::snapshot::Replayer: init: failed to retrieve mirror peer uuid from remote pool'
+  source: https://github.com/ceph/ceph/blob/main/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
+- id: ceph-fatal-runtime-error
+  says: 'Fatal runtime error:'
+  in: [rook-ceph-mgr]
+  restart_cures: true
+  means: 'the mgr module rbd_support lost the cluster and gave up: deleted RBD images keep their space, and no mirror snapshots are made'
+  cure: 'Let another mgr take over. Ceph 17.2.7, 18.2.1 and newer recover from that by themselves in most cases.'
+  run:
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
+  seen: '[rbd_support ERROR root] Fatal runtime error: [errno 108] RADOS connection was shutdown'
+  source: https://github.com/ceph/ceph/pull/51454
+- id: ceph-fsid-mismatch-between-bootstrap-token-remote-cluster
+  says: 'FSID mismatch between bootstrap token and remote cluster'
+  lasts: true
+  means: 'the bootstrap token was made by another cluster than the one at its addresses'
+  cure: 'Make a new token in the second cluster and write it into the Secret of spec.mirroring.peers of the CephFilesystem.'
+  look: ['CephFilesystem/{filesystem} spec.mirroring.peers.secretNames']
+  run:
+  - {changes: 'kubectl -n {ns} patch secret <peer-secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'with a new token of the second cluster'}
+  seen: 'Error EINVAL: FSID mismatch between bootstrap token and remote cluster'
+  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
+- id: ceph-handler-client-blocklisted
+  says: 'Handler: client blocklisted'
+  in: [rook-ceph-mgr]
+  weak: true
+  means: 'the mgr was cut off by Ceph for a while, so its module rbd_support had to begin anew; until then deleted RBD images keep their space and no mirror snapshots are made'
+  cure: 'It recovers by itself. If "ceph rbd task list" stands still all the same, let another mgr take over. See whether the mgr lacks CPU or memory if it happens often.'
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'if the tasks stand still'}
+  seen: '[rbd_support ERROR root] TrashPurgeScheduleHandler: client blocklisted'
+  source: https://github.com/ceph/ceph/pull/49742
+- id: ceph-image-not-snapshot-mirror-mode
+  says: 'image {image} is not in snapshot mirror mode'
+  lasts: true
+  means: 'image {image} is mirrored by its journal, so snapshots on a schedule do not apply to it'
+  cure: 'Take the schedule of this image away, or disable its mirroring and enable it again in the mode snapshot, which copies it anew.'
+  seen: 'Error EINVAL: image csi-vol-0a1b is not in snapshot mirror mode'
+  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/rbd_support/schedule.py
+- id: ceph-image-watchers-not-removing
+  says: 'image has watchers - not removing'
+  means: 'a client still has the image open: a node that maps it, a mirror daemon, or one that died less than half a minute ago'
+  cure: 'See with "rbd status" and the image which address it is. End the pod that uses the volume there. If that node is dead for good, block its address with "ceph osd blocklist add", and delete then. A blocklist entry expires after one hour unless you give a time in seconds.'
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {pool}/<image>', if: 'to see who has it open'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>', if: 'only if that node is dead for good, with a time that outlasts the repair (else one hour)'}
+  seen: 'librbd::image::PreRemoveRequest: 0x5581 check_image_watchers: image has watchers - not removing'
+  source: https://github.com/ceph/ceph/blob/main/src/librbd/image/PreRemoveRequest.cc
+- id: ceph-images-mirroring-enabled
+  says: 'images with mirroring enabled'
+  lasts: true
+  means: 'mirroring of the pool is to be switched off while single images are still mirrored'
+  cure: 'List them with "rbd mirror pool status --verbose". Delete their VolumeReplication objects, or disable each with "rbd mirror image disable"; the pool then follows.'
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
+  seen: 'librbd::api::Mirror: mode_set: failed to disable mirror mode: there are still images with mirroring enabled'
+  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+- id: ceph-invalid-metadata-remote-snapshot
+  says: 'has invalid metadata in remote snapshot'
+  in: [rook-ceph-fs-mirror]
+  means: the second cluster has snapshots of the mirrored folder that the mirror did not make, mostly by a schedule of its own, so nothing more is copied
+  cure: Remove spec.mirroring.snapshotSchedules for this path from the CephFilesystem of the second cluster, then delete the snapshots named in the line there. The mirror goes on by itself.
+  run:
+  - {changes: 'kubectl -n <namespace> edit cephfilesystem <name>', if: 'in the second cluster, to take the path out of spec.mirroring.snapshotSchedules'}
+  seen: 'cephfs::mirror::PeerReplayer(afc319ba) build_snap_map: snap_path=//.snap/scheduled-2026-01-04-09_00_00_UTC has invalid metadata in remote snapshot'
+  source: https://github.com/rook/rook/issues/13510
+- id: ceph-key-error-directory-count
+  says: 'KeyError: ''directory_count'''
+  releases: 'ceph <18.2.5'
+  lasts: true
+  means: 'the mgr module mirroring stumbles over a filesystem that has no mirrored folder yet; mirroring itself works'
+  cure: 'Add a folder to mirror to the filesystem, or upgrade Ceph to 18.2.5 or newer. Archive the crash reports afterwards.'
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror add {filesystem} <path>', if: 'with the folder that is to be mirrored'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'afterwards'}
+  seen: 'KeyError: ''directory_count'''
+  source: https://github.com/ceph/ceph/blob/main/doc/releases/reef.rst
+- id: ceph-local-image-does-not-support-journaling
+  says: 'local image does not support journaling'
+  in: [rook-ceph-rbd-mirror]
+  lasts: true
+  means: 'the image is mirrored by journal, but its copy has this feature switched off'
+  cure: 'Mirror the pool by snapshots: spec.mirroring.mode image with snapshotSchedules in the CephBlockPool, which needs no journal. Or switch the feature on with "rbd feature enable POOL/IMAGE journaling".'
+  look: ['CephBlockPool/{pool} spec.mirroring.mode']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'to mirror by snapshots'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature enable {pool}/<image> journaling', if: 'or, to keep the journal'}
+  seen: 'rbd::mirror::image_replayer::journal::PrepareReplayRequest: local image does not support journaling'
+  source: https://github.com/ceph/ceph/blob/main/src/tools/rbd_mirror/image_replayer/journal/PrepareReplayRequest.cc
+- id: ceph-local-image-linked-unknown-peer
+  says: 'local image linked to unknown peer'
+  in: [rook-ceph-rbd-mirror]
+  lasts: true
+  means: 'this copy of an image stems from another mirror cluster than the one that is connected now'
+  cure: 'Ask for a new copy with "rbd mirror image resync POOL/IMAGE", once the image in the connected cluster is proved to be the right one: the copy here is deleted by that.'
+  seen: 'rbd::mirror::image_replayer::snapshot::Replayer: scan_local_mirror_snapshots: local image linked to unknown peer: 7d3f1c2b'
+  source: https://github.com/ceph/ceph/blob/main/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
+- id: ceph-mirror-peers-still-registered
+  says: 'mirror peers still registered'
+  lasts: true
+  means: 'mirroring of the pool is to be switched off while another cluster is still entered as its peer'
+  cure: 'Disable mirroring of the images first. Then remove the peer with "rbd mirror pool peer remove" (list it with "rbd mirror pool info"), and take spec.mirroring out of the CephBlockPool.'
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool info {pool}'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer remove {pool} <uuid>', if: 'when no image is mirrored any more'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":null}}''', if: 'then'}
+  seen: 'librbd::api::Mirror: mode_set: mirror peers still registered'
+  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+- id: ceph-mirroring-enabled-file-system
+  says: 'Mirroring is enabled on file system'
+  lasts: true
+  means: 'a filesystem that is mirrored can be neither renamed nor swapped'
+  cure: 'Set mirroring.enabled of the CephFilesystem to false first. In Rook, a filesystem has the name of its CephFilesystem, so do not rename it there.'
+  run:
+  - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"mirroring":{"enabled":false}}}''', if: 'if the mirroring may end'}
+  seen: 'Error EPERM: Mirroring is enabled on file system ''myfs''. Disable mirroring on the file system after ensuring it''s OK to do so, and then retry to rename.'
+  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/FSCommands.cc
+- id: ceph-mirroring-enabled-one-more-children
+  says: 'mirroring is enabled on one or more children'
+  lasts: true
+  means: 'mirroring of an image is to be switched off while clones of it are still mirrored'
+  cure: 'Disable mirroring of the clones first (find them with "rbd children"), or flatten them with "rbd flatten".'
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd children {pool}/<image>', if: 'to find the clones'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {pool}/<clone>', if: 'for each of them, if the pool has room'}
+  seen: 'librbd::api::Mirror: image_disable: mirroring is enabled on one or more children'
+  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+- id: ceph-multiple-peers-not-currently-supported
+  says: 'multiple peers are not currently supported'
+  lasts: true
+  means: 'the pool already has a peer, and Ceph mirrors a pool to one other cluster only'
+  cure: 'Leave only one Secret in spec.mirroring.peers of the CephBlockPool. Remove a peer of a cluster that is gone with "rbd mirror pool peer remove".'
+  look: ['CephBlockPool/{pool} spec.mirroring.peers.secretNames']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool info {pool}'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer remove {pool} <uuid>', if: 'for the peer of a cluster that is gone'}
+  seen: 'librbd::api::Mirror: peer_bootstrap_import: multiple peers are not currently supported'
+  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+- id: ceph-not-mirror-image-mode
+  says: 'is not in mirror image mode'
+  lasts: true
+  means: 'snapshots on a schedule work only where the mirroring mode is image, and this pool has another'
+  cure: 'Set mirroring.mode of the CephBlockPool to image, or take snapshotSchedules out. In the mode pool each image needs the feature journaling instead.'
+  look: ['CephBlockPool/{pool} spec.mirroring.mode']
+  run:
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"mode":"image"}}}''', if: 'to mirror by snapshots'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"snapshotSchedules":null}}}''', if: 'or to stay with the journal'}
+  seen: 'Error EINVAL: namespace  is not in mirror image mode'
+  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/rbd_support/mirror_snapshot_schedule.py
+- id: ceph-peer-mirrorred-cluster-id-fs
+  says: 'peer mirrorred by: (cluster_id: {cluster_id}, fs_id: {fs_id})'
+  lasts: true
+  means: 'the filesystem of the second cluster is already the target of another mirror, of cluster {cluster_id}'
+  cure: 'Remove the peer on the side that mirrors no longer. If that cluster does not exist any more, remove the mark ceph.mirror.info from the root folder of the target filesystem (setfattr -x).'
+  seen: 'Error EEXIST: peer mirrorred by: (cluster_id: 8de7f4ab-2d7e-4f0e-a4d3-1b2c3d4e5f60, fs_id: 1)'
+  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
+- id: ceph-remote-image-does-not-contain-mirror-snapshots
+  says: 'remote image does not contain mirror snapshots'
+  lasts: true
+  means: 'the image was never mirrored by snapshots at its origin, so there is nothing yet to copy'
+  cure: 'Make a first one on the cluster with the primary image, with "rbd mirror image snapshot", and set a schedule (spec.mirroring.snapshotSchedules of the CephBlockPool).'
+  look: ['CephBlockPool/{pool} spec.mirroring.snapshotSchedules']
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image snapshot {pool}/<image>', if: 'in the cluster with the primary image'}
+  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'there, to set spec.mirroring.snapshotSchedules'}
+  seen: 'rbd::mirror::image_replayer::snapshot::Replayer: 0x55f3e7d2cd00 scan_remote_mirror_snapshots: remote image does not contain mirror snapshots'
+  source: https://github.com/ceph/ceph/blob/main/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
+- id: ceph-should-absolute-path
+  says: '{path} should be an absolute path'
+  lasts: true
+  means: '{path} does not begin with a slash'
+  cure: 'Give the path from the root of the filesystem, such as /volumes/csi/NAME, as `ceph fs subvolume getpath` prints it for a volume.'
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume getpath {filesystem} <subvolume> --group_name csi', if: 'for the path of a volume'}
+  seen: 'Error EINVAL: volumes/csi should be an absolute path'
+  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
+- id: ceph-split-brain-detected
+  says: 'split-brain detected'
+  in: [rook-ceph-rbd-mirror]
+  lasts: true
+  means: 'an image was written in both clusters after a failover, so the mirror does not know which copy is right'
+  cure: 'Decide which cluster has the right data. In the other one demote the image ("rbd mirror image demote") and ask for a new copy ("rbd mirror image resync"); what was written there is lost. During a planned move the message can go away by itself.'
+  run:
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image demote {pool}/<image>', if: 'in the cluster with the wrong data'}
+  seen: 'rbd::mirror::image_replayer::snapshot::Replayer: split-brain detected: failed to find matching non-primary snapshot in remote image'
+  source: https://github.com/ceph/ceph-csi/issues/3209
+- id: ceph-tracked-path
+  says: '{path} is a {relation} of tracked path {other}'
+  lasts: true
+  means: '{other} is mirrored already, and of two folders one inside the other only one can be'
+  cure: 'Mirror either the outer folder or the inner ones. Take {other} out first with `ceph fs snapshot mirror remove`, if you want {path} instead.'
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror remove {filesystem} {other}', if: 'if you want {path} instead'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror add {filesystem} {path}', if: 'then'}
+  seen: 'Error EINVAL: /volumes/csi/csi-vol-0a1b is a subtree of tracked path /volumes/csi'
+  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/mirroring/fs/dir_map/policy.py
+- id: ceph-unable-access-remote-pool
+  says: 'unable to access remote pool'
+  lasts: true
+  means: 'the other cluster has no pool of this name, and images are mirrored only between pools of the same name'
+  cure: 'Create a CephBlockPool of the same name there, with mirroring enabled, and exchange the bootstrap tokens again.'
+  seen: 'Callouts: unable to access remote pool'
+  source: https://github.com/ceph/ceph/blob/tentacle/src/tools/rbd_mirror/PoolReplayer.cc
+- id: ceph-unable-connect-remote-cluster
+  says: 'unable to connect to remote cluster'
+  lasts: true
+  means: 'the mirroring daemon does not reach the monitors of the other cluster, or is refused there'
+  cure: 'Let the pods reach ports 3300 and 6789 of the monitors over there: addresses of services are only known inside their own cluster, so both need host network, or a network that joins them. The log of the pod rook-ceph-rbd-mirror says which of both it is.'
+  look: ['CephCluster spec.network.provider', 'Pods {ns} app=rook-ceph-rbd-mirror']
+  seen: 'Callouts: unable to connect to remote cluster'
+  source: https://github.com/ceph/ceph/blob/tentacle/src/tools/rbd_mirror/PoolReplayer.cc

@@ -1,0 +1,560 @@
+messages:
+- id: csi-already-mounted-mount-point-busy
+  says: 'already mounted or mount point busy'
+  lasts: true
+  means: 'another program on the node holds the device of the volume: mostly multipathd, which takes every new disk, or a mount that was left behind'
+  cure: 'Look with lsblk who holds the device. If it has a child of type mpath: add the device to the blacklist in /etc/multipath.conf, restart multipathd, and remove the map with multipath -f. If an old mount is left, unmount it once no pod uses it.'
+  run:
+  - {reads: 'lsblk -o NAME,TYPE,SIZE,MOUNTPOINTS', on: '{node}'}
+  - {disrupts: 'systemctl restart multipathd && multipath -f <map>', on: '{node}', if: 'for a child of type mpath, when the blacklist is in /etc/multipath.conf'}
+  - {disrupts: 'umount <mount point>', on: '{node}', if: 'for an old mount that no pod uses'}
+  seen: 'MountVolume.MountDevice failed for volume "pvc-1" : mount failed: exit status 32 Output: mount: /var/lib/kubelet/plugins/kubernetes.io/csi/x/globalmount: /dev/sdd already mounted or mount point busy.'
+  source: https://github.com/kubernetes/mount-utils/blob/master/mount_linux.go
+- id: csi-blkid-error-dev-operation-not-permitted
+  says: 'blkid: error: /dev/{device}: Operation not permitted'
+  lasts: true
+  means: 'the node plugin lost its right to read devices: crun before 1.19 takes it away when the kubelet changes the resources of a running container'
+  cure: 'Upgrade crun on all nodes to 1.19.1 or later; the CRI-O packages bring their own copy in /usr/libexec/crio. Until then restart the node plugin on this node. The volume is whole; do not format it.'
+  look: ['Node status.nodeInfo.containerRuntimeVersion']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'until crun is upgraded, unless rbd-nbd is in use'}
+  - {reads: '/usr/libexec/crio/crun --version', on: '{node}'}
+  seen: 'mount_linux.go:580] Output: "blkid: error: /dev/rbd0: Operation not permitted\n"'
+  source: https://github.com/ceph/ceph-csi/issues/5066
+- id: csi-cannot-mount-read-only
+  says: 'cannot mount {device} read-only'
+  lasts: true
+  means: 'the volume is a copy of a disk that was being written, and its file system must first finish its journal, which it cannot do read-only'
+  cure: 'Make the claim as ReadWriteOnce from the same snapshot, mount it once in a pod, end the pod, and clone that claim for reading. Or add the mount option noload (ext4) or norecovery (XFS), if the last writes may be missing.'
+  run:
+  - {changes: 'kubectl edit pv {pv}', if: 'if the last writes may be missing, to add noload (ext4) or norecovery (XFS) to mountOptions'}
+  seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount: cannot mount /dev/rbd0 read-only.'
+  source: https://github.com/kubernetes-csi/external-provisioner/pull/469
+- id: csi-cannot-mount-unformatted-disk-we-manipulating-read
+  says: 'cannot mount unformatted disk {device} as we are manipulating it in read-only mode'
+  lasts: true
+  means: 'the volume has no file system yet, and none may be made, since the claim or the pod asks for read-only use'
+  cure: 'If the claim never held data, make it again with ReadWriteOnce alone in accessModes: with ReadOnlyMany beside it ceph-csi mounts read-only. Remove readOnly: true from the volume in the pod template, if it stands there.'
+  look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.accessModes']
+  run:
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if readOnly stands at the volume in the template of the pod'}
+  seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = cannot mount unformatted disk /dev/rbd1 as we are manipulating it in read-only mode'
+  source: 'https://github.com/ceph/ceph-csi/issues/1406'
+- id: csi-cannot-patch-resource-volumeattachments-status
+  says: 'cannot patch resource "volumeattachments/status"'
+  lasts: true
+  means: 'csi-attacher may not write down that a volume is attached, so the pods wait for it'
+  cure: 'Apply common.yaml of the very release of Rook that runs, or upgrade its chart. For a ceph-csi of its own allow patch on volumeattachments/status (storage.k8s.io) in the ClusterRole of the provisioner. The pods go on by themselves.'
+  run:
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
+  - {changes: 'kubectl edit clusterrole <role of the provisioner>', if: 'for a ceph-csi of its own, to allow patch on volumeattachments/status'}
+  seen: 'failed to mark as attached: volumeattachments.storage.k8s.io "csi-1" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot patch resource "volumeattachments/status" in API group "storage.k8s.io" at the cluster scope'
+  source: 'https://github.com/rook/rook/issues/6457'
+- id: csi-ceph-csi-internal-rbd-run-volume-healer
+  says: 'ceph-csi/internal/rbd.RunVolumeHealer'
+  lasts: true
+  means: 'the RBD node plugin ends with an error in ceph-csi before 3.13: a volume that no CSI driver made is attached somewhere, and it does not expect that'
+  cure: 'Upgrade ceph-csi to 3.13 or later. Until then detach the volume without CSI source, or move its pod away, and the plugin starts.'
+  look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
+  seen: 'github.com/ceph/ceph-csi/internal/rbd.RunVolumeHealer(0xc0006c5208, 0xc0003f4460)'
+  source: https://github.com/ceph/ceph-csi/issues/4807
+- id: csi-ceph-csi-internal-rbd-run-volume-healer-ceph-csi-before-3-12-2
+  says: 'ceph-csi/internal/rbd.RunVolumeHealer'
+  releases: 'ceph-csi >=3.4.0, ceph-csi <3.12.2'
+  lasts: true
+  means: 'a volume that is no CSI volume is attached to a node, and this release of ceph-csi breaks off at that each time its RBD node plugin starts'
+  cure: 'Upgrade ceph-csi to 3.12.2 or later (Rook 1.15.2). Until then find the VolumeAttachment whose PersistentVolume has no CSI driver, and move the pod that uses it to another node; the plugin then starts.'
+  look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
+  seen: 'github.com/ceph/ceph-csi/internal/rbd.RunVolumeHealer(0xc0006c5208, 0xc0003f4460)'
+  source: https://github.com/ceph/ceph-csi/issues/4807
+- id: csi-ceph-filesystem-not-supported-system
+  says: 'ceph filesystem not supported by the system'
+  lasts: true
+  means: 'the kernel of this node has no module ceph, or it could not be loaded'
+  cure: 'Load it on the node with "modprobe ceph", and write ceph into /etc/modules-load.d/ceph.conf. If it is not found, install the package with the extra modules of the running kernel; after an update of the kernel reboot the node first. Then delete its node plugin pod.'
+  look: ['Node status.nodeInfo.kernelVersion']
+  run:
+  - {changes: 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf', on: '{node}'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'when the module is loaded'}
+  seen: 'mount error: ceph filesystem not supported by the system'
+  source: 'https://github.com/ceph/ceph/blob/main/src/mount/mount.ceph.c'
+- id: csi-configured-mount-disk-but-current-format
+  says: 'Configured to mount disk {device} as {one} but current format is {other},'
+  lasts: true
+  means: 'the file system on the image is not the one that its PersistentVolume names in spec.csi.fsType ({one} and {other} do not agree)'
+  cure: 'Format nothing: the data is whole. Set the reclaim policy of the PersistentVolume to Retain and save it and its claim as YAML. Then delete both and make them again with the right spec.csi.fsType, without uid and resourceVersion in spec.claimRef.'
+  look: ['PersistentVolume/{pv} spec.csi.fsType']
+  run:
+  - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
+  - {reads: 'kubectl get pv {pv} -o yaml > {pv}.yaml'}
+  - {reads: 'kubectl -n {claim_ns} get pvc {claim} -o yaml > claim-{claim}.yaml'}
+  seen: 'Configured to mount disk /dev/rbd0 as ext4 but current format is xfs, things might break'
+  source: https://github.com/kubernetes/mount-utils/blob/release-1.36/mount_linux.go
+- id: csi-conflicting-selinux-labels-volume
+  says: 'conflicting SELinux labels of volume {volume}:'
+  lasts: true
+  means: 'two pods with different SELinux labels use volume {volume} on this node, and a volume that is mounted with a label serves only one'
+  cure: 'Give both pods the same level in spec.securityContext.seLinuxOptions. If they must differ, set spec.securityContext.seLinuxChangePolicy: Recursive in the template of every pod that shares the volume. Until then let them run on different nodes.'
+  look: ['Object spec.securityContext.seLinuxOptions']
+  run:
+  - {changes: 'kubectl -n {object_ns} patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"seLinuxOptions":{"level":"<level>"}}}}}}''', if: 'for the same level, in each workload that shares the volume'}
+  - {changes: 'kubectl -n {object_ns} patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"seLinuxChangePolicy":"Recursive"}}}}}''', if: 'or if they must differ, in each of them'}
+  seen: 'conflicting SELinux labels of volume pvc-1: "system_u:object_r:container_file_t:s0:c1,c2" and "system_u:object_r:container_file_t:s0:c3,c4"'
+  source: 'https://kubernetes.io/docs/tasks/configure-pod-container/security-context/'
+- id: csi-device-resource-busy-while-opening-dev-rbd
+  says: 'Device or resource busy while opening /dev/rbd'
+  lasts: true
+  means: 'the kernel of this node forbids to write to a disk that is mounted (CONFIG_BLK_DEV_WRITE_MOUNTED=n), so the file system cannot grow'
+  cure: 'Boot the node with the kernel parameter bdev_allow_write_mounted=1, or with a kernel that allows it. Until then the pod can run on another node, or with the image of ceph-csi 3.14. The data is whole; do not format anything.'
+  look: ['Node status.nodeInfo.kernelVersion']
+  run:
+  - {changes: 'kubectl cordon {node}', if: 'until the node is booted so, to let a new pod go elsewhere'}
+  seen: 'resize of device /dev/rbd2 failed: exit status 1. resize2fs output: resize2fs 1.46.5 (30-Dec-2021) open: Device or resource busy while opening /dev/rbd2'
+  source: https://github.com/rook/rook/issues/16367
+- id: csi-error-mounting-ceph-root-modprobe
+  says: 'error mounting ceph root: {...}modprobe [ceph]'
+  lasts: true
+  means: 'the provisioner mounts the filesystem itself, and cannot load the kernel module ceph from its pod'
+  cure: 'Mount /lib/modules of the host into the container csi-cephfsplugin of the provisioner, as the node plugin has it, or load the module on the nodes with "modprobe ceph". Better upgrade ceph-csi: later releases make volumes without a mount.'
+  run:
+  - {changes: 'modprobe ceph', on: '{node}', if: 'on each node that may run the provisioner'}
+  seen: 'error mounting ceph root: an error occurred while running (45) modprobe [ceph]: exit status 1: '
+  source: https://github.com/ceph/ceph-csi/issues/317
+- id: csi-failed-check-stage-unstage-volume-capability
+  says: 'failed to check for STAGE_UNSTAGE_VOLUME capability'
+  weak: true
+  means: 'the CSI driver on this node does not answer the kubelet: its pod is starting, was stopped, or hangs'
+  cure: 'See whether the node plugin of the driver runs on this node, and restart it there if it hangs. The pod is mounted by itself afterwards.'
+  look:
+  - 'Pods {operator_ns} app={operator_ns}.rbd.csi.ceph.com-nodeplugin'
+  - 'Pods {operator_ns} app={operator_ns}.cephfs.csi.ceph.com-nodeplugin'
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if the node plugin on {node} hangs'}
+  seen: 'MountVolume.SetUp failed for volume "pvc-1" : kubernetes.io/csi: mounter.SetUpAt failed to check for STAGE_UNSTAGE_VOLUME capability: rpc error: code = Unavailable desc = connection closed'
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/csi_mounter.go
+- id: csi-failed-get-device-stagingtarget-path-rook-before-1-11
+  says: 'failed to get device for stagingtarget path'
+  releases: 'rook <1.11.0'
+  overrides: [csi-failed-get-device-stagingtarget-path]
+  lasts: true
+  means: 'the kubelet of newer Kubernetes does not tell ceph-csi where the volume is staged, and ceph-csi before 3.8 needs that to make its file system larger'
+  cure: 'Upgrade Rook to 1.11 or later, which brings ceph-csi 3.8; the file system then grows by itself. The image of the volume is large enough already: until then its file system can be made larger by hand on the node, with resize2fs (ext4) or xfs_growfs (xfs), while the pod runs.'
+  run:
+  - {changes: 'resize2fs <device>', on: '{node}', if: 'until the upgrade, for ext4'}
+  - {changes: 'xfs_growfs <mount point>', on: '{node}', if: 'for XFS'}
+  seen: 'NodeExpandVolume.NodeExpandVolume failed for volume "pvc-2db0ad94" : Expander.NodeExpand failed to expand the volume : rpc error: code = Internal desc = failed to get device for stagingtarget path /var/lib/kubelet/pods/06ea39f5/volumes/kubernetes.io~csi/pvc-2db0ad94/mount'
+  source: https://github.com/ceph/ceph-csi/issues/3623
+- id: csi-failed-load-ceph-kernel-module
+  says: 'failed to load ceph kernel module ('
+  weak: true
+  lasts: true
+  means: 'the kernel of this node has no module ceph, or the container may not load it'
+  cure: 'Run "modprobe ceph" on the node itself and write ceph into a file below /etc/modules-load.d. If the volume is mounted all the same, the module was there already and the line means nothing.'
+  look: ['Node status.nodeInfo.kernelVersion']
+  run:
+  - {changes: 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf', on: '{node}'}
+  seen: 'failed to load ceph kernel module (1)'
+  source: https://github.com/ceph/ceph/blob/main/src/mount/mount.ceph.c
+- id: csi-failed-remove-dir-directory-not-empty
+  says: 'failed to remove dir [{path}]: remove {...}: directory not empty'
+  lasts: true
+  means: 'files lie in the folder where the volume was mounted: something wrote there while it was not mounted, so the pod does not end'
+  cure: 'Look with "findmnt" on the node that nothing is mounted at or below {path}: deleting below a mount deletes the data in Ceph. Then move the files elsewhere. The kubelet removes the empty folder by itself, and the pod ends.'
+  run:
+  - {reads: 'findmnt -l | grep -F {path}', on: '{node}'}
+  - {changes: 'mkdir <new folder> && find {path} -mindepth 1 -maxdepth 1 -exec mv -t <new folder> {} +', on: '{node}', if: 'only if that prints nothing'}
+  seen: 'UnmountVolume.TearDown failed for volume "data" : kubernetes.io/csi: Unmounter.TearDownAt failed to clean mount dir [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount]: kubernetes.io/csi: failed to remove dir [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount]: remove /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: directory not empty'
+  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_mounter.go
+- id: csi-failed-structure-needs-cleaning
+  says: 'failed: Structure needs cleaning'
+  lasts: true
+  means: 'the file system on the volume is damaged, as happens when two nodes wrote to it or writes were lost'
+  cure: 'Stop all pods that use the volume, so that it is mounted nowhere, and take a snapshot. Map the image on one node and let xfs_repair -n or e2fsck -n tell what is broken. Repair it only after that, and look in lost+found.'
+  look:
+  - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
+  - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
+  run:
+  - {reads: 'xfs_repair -n <device>', on: 'the node that maps it', if: 'for XFS, with the pods stopped, a snapshot taken and the image mapped'}
+  - {reads: 'e2fsck -n <device>', on: 'the node that maps it', if: 'the same for ext4'}
+  seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/x/globalmount: mount(2) system call failed: Structure needs cleaning.'
+  source: https://github.com/util-linux/util-linux/blob/master/libmount/src/context_mount.c
+- id: csi-found-but-not-directory-occurred-when-trying
+  says:
+  - 'found, but error not a directory occurred when trying to remove the volumes dir'
+  - 'found, but error occurred when trying to remove the volumes dir: not a directory'
+  releases: 'kubernetes <1.27'
+  lasts: true
+  means: 'the node went down hard while a pod used a volume, and kubelets before 1.27 cannot clear away the file vol_data.json that was left behind'
+  cure: 'It only fills the log. Look with "findmnt" on the node that nothing is mounted in the folder of that pod below /var/lib/kubelet/pods. Then delete the one file vol_data.json there, never the whole folder: below a mount that would delete the data in Ceph. Kubernetes 1.27 and later clear it away by themselves.'
+  run:
+  - {reads: 'findmnt -l | grep <uid>', on: '{node}', if: 'with the uid of the pod in the message'}
+  - {changes: 'rm /var/lib/kubelet/pods/<uid>/volumes/kubernetes.io~csi/<volume>/vol_data.json', on: '{node}', if: 'only if that prints nothing'}
+  seen:
+  - 'orphaned pod "1d4bfc07" found, but error not a directory occurred when trying to remove the volumes dir'
+  - 'orphaned pod "228e5c3e" found, but error occurred when trying to remove the volumes dir: not a directory'
+  source:
+  - https://github.com/kubernetes/kubernetes/issues/105536
+  - https://github.com/kubernetes/kubernetes/issues/114698
+- id: csi-found-but-rmdir-volume-path-directory-not-empty
+  says: 'found, but failed to rmdir() volume at path {path}: directory not empty'
+  lasts: true
+  means: 'a pod is gone from the node, but files lie in the folder of its volume, left by a hard shutdown or written while it was not mounted'
+  cure: 'It does no harm and only fills the log. Look with "findmnt" on the node that nothing is mounted at or below {path}: deleting below a mount deletes the data in Ceph. Move files that you need elsewhere, and delete the rest.'
+  run:
+  - {reads: 'findmnt -l | grep -F {path}', on: '{node}'}
+  - {changes: 'mkdir <new folder> && find {path} -mindepth 1 -maxdepth 1 -exec mv -t <new folder> {} +', on: '{node}', if: 'only if that prints nothing'}
+  seen: 'orphaned pod "1d4bfc07" found, but failed to rmdir() volume at path /var/lib/kubelet/pods/1d4bfc07/volumes/kubernetes.io~csi/pvc-1: directory not empty'
+  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/kubelet/kubelet_volumes.go
+- id: csi-globalmount-does-not-exist-node
+  says: 'globalmount does not exist on node'
+  means: the CSI driver looks for volumes in another directory than the kubelet of this node
+  cure: 'Set the kubelet directory: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config; in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. It is /var/snap/microk8s/common/var/lib/kubelet on MicroK8s, /var/lib/k0s/kubelet on k0s.'
+  look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH']
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"<directory>"}}''', if: 'up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"<directory>"}}}}''', if: 'from Rook 1.20'}
+  seen: 'rpc error: code = InvalidArgument desc = staging path /var/snap/microk8s/common/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount does not exist on node'
+  source: https://github.com/rook/rook/issues/9432
+- id: csi-globalmount-input-output-error
+  says: 'globalmount: input/output error'
+  lasts: true
+  means: 'the disk of the volume broke off on this node: Ceph was out of reach for too long, or has blocked the address of the node'
+  cure: 'Bring Ceph to health and the network of this node in order first. Then delete all pods on this node that use the volume, so that it is unmapped and mapped anew; if that hangs, drain and reboot the node. The data in Ceph is whole.'
+  run:
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'when Ceph and the network are well, for all pods on {node} that use the volume'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if that hangs, before the reboot'}
+  seen: 'MountVolume.MountDevice failed for volume "pvc-1" : stat /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount: input/output error'
+  source: https://github.com/ceph/ceph-csi/issues/568
+- id: csi-globalmount-read-only-file-system
+  says: 'globalmount/{image}: read-only file system'
+  lasts: true
+  means: 'mountOptions of the StorageClass has ro, and the driver must write once to a new volume'
+  cure: 'Take ro out of mountOptions of the StorageClass, and of the PersistentVolume if it exists; both can be changed in place. To read only, set readOnly: true at volumeMounts or persistentVolumeClaim of the pod.'
+  look: ['PersistentVolume/{pv} spec.mountOptions']
+  run:
+  - {changes: 'kubectl edit pv/{pv} storageclass/{storageclass}'}
+  seen: 'chmod /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount/0001-0024-1-0000000000000001-2: read-only file system'
+  source: https://github.com/ceph/ceph-csi/issues/952
+- id: csi-health-check-not-responded-seconds
+  says: 'health-check has not responded for {seconds} seconds'
+  means: 'the mount of a volume on this node hangs: Ceph does not answer it, or closed the session of the node'
+  cure: 'Look at the health of Ceph and at the network of this node first. If both are well, scale down the pods on this node that use the volume, so that it is mounted anew; if they do not end, drain and reboot the node.'
+  run:
+  - {disrupts: 'kubectl -n {claim_ns} scale <workload> --replicas=0', if: 'when Ceph and the network are well, for each workload that uses the volume on {node}'}
+  - {changes: 'kubectl -n {claim_ns} scale <workload> --replicas=<count>', if: 'when its pods are gone'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if they do not end, before the reboot'}
+  seen: 'GRPC response: {"volume_condition":{"abnormal":true,"message":"health-check has not responded for 114.585046 seconds"}}'
+  source: https://github.com/rook/rook/issues/13818
+- id: csi-mount-args-ceph-rook-1-18
+  says: 'mount args: [-t ceph'
+  unless: 'ms_mode='
+  if: ['CephCluster spec.csi.cephfs.kernelMountOptions has ms_mode']
+  releases: 'rook >=1.18.0, rook <1.18.1'
+  lasts: true
+  means: 'Rook 1.18.0 writes the ClientProfile of the CSI driver once and never changes it, so later mount options ({value}) do not reach the nodes'
+  cure: 'Upgrade Rook to 1.18.1 or later. Until then write the options into mountOptions of the StorageClass, or into the ClientProfile by hand.'
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
+  - {changes: 'kubectl -n {operator_ns} edit clientprofiles.csi.ceph.io <name>', if: 'until then, for spec.cephFs.kernelMountOptions'}
+  - {changes: 'kubectl edit storageclass {storageclass}', if: 'or in mountOptions, for new volumes'}
+  seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.0.10:3300:/volumes/csi/csi-vol-1/1 /var/lib/kubelet/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-1,mds_namespace=myfs,_netdev] stderr: mount error 110 = Connection timed out'
+  source: https://github.com/rook/rook/pull/16399
+- id: csi-mount-error-16-device-resource-busy
+  says: 'mount error 16 = Device or resource busy'
+  means: the mount option fsc is in use on this node for the same file system already
+  cure: Remove fsc from mountOptions, or from the mount that the host itself has; the file cache allows one per file system.
+  look: ['PersistentVolume/{pv} spec.mountOptions']
+  run:
+  - {changes: 'kubectl edit pv {pv}', if: 'to take fsc out for this volume'}
+  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for new volumes'}
+  - {reads: 'findmnt -t ceph -O fsc', on: '{node}'}
+  seen: 'mount error 16 = Device or resource busy'
+  source: https://github.com/ceph/ceph-csi/issues/5047
+- id: csi-mount-error-2-no-such-file-directory
+  says: 'mount error 2 = No such file or directory'
+  means: the path or file system of the volume does not exist in Ceph
+  cure: 'Compare rootPath and fsName of the PersistentVolume with "ceph fs ls" and "ceph fs subvolume ls". If the subvolume was deleted, restore the data from a backup into a new volume.'
+  look:
+  - 'PersistentVolume/{pv} spec.csi.volumeAttributes.rootPath'
+  - 'PersistentVolume/{pv} spec.csi.volumeAttributes.fsName'
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs ls'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume ls {filesystem} --group_name csi'}
+  seen: 'mount error 2 = No such file or directory'
+  source: https://github.com/rook/rook/issues/2800
+- id: csi-mount-error-22
+  says: 'mount error 22'
+  if: ['CephCluster spec.csi.cephfs.kernelMountOptions has ,']
+  releases: 'rook >=1.18.0, rook <1.18.9'
+  lasts: true
+  means: 'Rook before 1.18.9 takes several mount options ({value}) for one and cuts off the last letter, so the kernel refuses them'
+  cure: 'Upgrade Rook to 1.18.9 or later. Until then leave a single option in spec.csi.cephfs.kernelMountOptions of the CephCluster and write the others into mountOptions of the StorageClass.'
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"<option>"}}}}''', if: 'until then, with ms_mode if it is among them'}
+  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for the others, in mountOptions'}
+  seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.0.10:3300:/volumes/csi/csi-vol-1/1 /globalmount -o name=csi-cephfs-node,ms_mode=prefer-crc,recover_sessio,_netdev] stderr: mount error 22 = Invalid argument'
+  source: https://github.com/rook/rook/commit/0901eeb65
+- id: csi-mount-error-22-invalid-argument
+  says: 'mount error 22 = Invalid argument'
+  means: the kernel of the node does not know a mount option, often ms_mode (kernel 5.11) or a mistyped one
+  cure: Remove the wrong option from mountOptions of the StorageClass; volumes that exist keep it in spec.mountOptions of the PersistentVolume. For ms_mode install kernel 5.11 or later.
+  look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.mountOptions']
+  run:
+  - {changes: 'kubectl edit pv {pv}', if: 'if an option is wrong, for this volume'}
+  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for new volumes'}
+  seen: 'mount error 22 = Invalid argument'
+  source: https://github.com/ceph/ceph-csi/issues/4213
+- id: csi-mount-error-3-no-such-process
+  says: 'mount error 3 = No such process'
+  lasts: true
+  means: 'the monitors are given by name, and the kernel of this node, which mounts the volume, cannot resolve names of Kubernetes services'
+  cure: 'Name the monitors by their addresses in the configuration of the CSI driver (spec.monitors of the CephConnection, or ConfigMap ceph-csi-config) or in the volume.'
+  look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit cephconnections.csi.ceph.io <name>', if: 'for a CephConnection of your own'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config', if: 'for ceph-csi without its operator'}
+  seen: 'mount error 3 = No such process'
+  source: https://github.com/coreos/coreos-kubernetes/issues/838
+- id: csi-mountpath-invalid-value-must-unique
+  says: 'mountPath: Invalid value: "{path}": must be unique'
+  lasts: true
+  means: 'two volumes are to be mounted at {path} in one container, mostly one of the settings beside one that the operator adds itself'
+  cure: 'Remove the mount at {path} from the settings, or give it another path: volumes of the Driver, in Rook 1.19 and earlier the keys CSI_*_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config.'
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20'}
+  seen: 'DaemonSet.apps "csi-rbdplugin" is invalid: spec.template.spec.containers[1].volumeMounts[12].mountPath: Invalid value: "/lib/modules": must be unique'
+  source: 'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go'
+- id: csi-mountvolume-mountdevice-failed-operation-given
+  says: 'MountVolume.MountDevice failed{...}an operation with the given Volume ID'
+  if: ['CephCluster spec.network.provider = multus', 'Ceph no health.checks.PG_AVAILABILITY']
+  releases: 'rook >=1.16'
+  lasts: true
+  means: 'Ceph runs in a Multus network, and this node has no way into it, so its first try to mount the volume hangs'
+  cure: 'Newer releases of Rook mount from the host network: give every node an address on the public network of Multus, or a route to the addresses of its pods, and set CSI_ENABLE_HOST_NETWORK to "true". The docs of Rook tell how, and "rook multus validation run" tests it. Then restart the nodes one by one.'
+  look:
+  - 'ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_HOST_NETWORK'
+  - 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_HOST_NETWORK":"true"}}''', if: 'when every node reaches the public network, before Rook 1.20'}
+  seen: 'MountVolume.MountDevice failed for volume "pvc-76c24577" : rpc error: code = Aborted desc = an operation with the given Volume ID 0001-0009-rook-ceph-0000000000000002-1793a77d already exists'
+  source: https://github.com/rook/rook/issues/16427
+- id: csi-not-attached-volume-attachment
+  says: 'is not attached for volume attachment {attachment}'
+  weak: true
+  means: 'nobody has marked the VolumeAttachment {attachment} as attached, which is the work of csi-attacher'
+  cure: A moment is normal. If it lasts, bring the controller pod of the driver to run, with a container csi-attacher.
+  look:
+  - 'Pods {operator_ns} app={operator_ns}.rbd.csi.ceph.com-ctrlplugin'
+  - 'Pods {operator_ns} app=csi-rbdplugin-provisioner'
+  seen: 'MountVolume.WaitForAttach failed for volume "pvc-1" : volume 0001-0009-rook-ceph-1 is not attached for volume attachment csi-12ab'
+  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_attacher.go
+- id: csi-persistentvolume-marked-deletion
+  says: 'PersistentVolume "{volume}" is marked for deletion'
+  lasts: true
+  means: 'PersistentVolume {volume} is being deleted, so no node gets it any more'
+  cure: 'Set its reclaim policy to Retain at once if its data is still needed. Then end the pods that use it, let it go, and make a new PersistentVolume and claim with the same volumeHandle.'
+  look: ['PersistentVolume/{volume} spec.persistentVolumeReclaimPolicy']
+  run:
+  - {reads: 'kubectl get pv {volume} -o yaml > {volume}.yaml'}
+  - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if its data is still needed, at once'}
+  seen: 'AttachVolume.Attach failed for volume "pvc-1" : PersistentVolume "pvc-1" is marked for deletion'
+  source: 'https://github.com/kubernetes-csi/external-attacher/blob/master/pkg/controller/csi_handler.go'
+- id: csi-persistentvolume-not-found
+  says: 'persistentvolume "{volume}" not found'
+  lasts: true
+  means: 'PersistentVolume {volume} was deleted, but a claim or a VolumeAttachment still names it'
+  cure: 'If a claim names it, make the PersistentVolume again from a backup with the same volumeHandle; the image is still in Ceph if its reclaim policy was Retain. If only a VolumeAttachment names it and no pod uses it, delete that VolumeAttachment.'
+  run:
+  - {disrupts: 'kubectl delete volumeattachment <name>', if: 'if only a VolumeAttachment names it and no pod uses it'}
+  seen: 'persistentvolume "pvc-1" not found'
+  source: 'https://github.com/keiretsu-labs/kubernetes-manifests/issues/2361'
+- id: csi-read-replica-localize-crush-location
+  says:
+  - 'read_from_replica=localize,crush_location={labels}:|'
+  - 'read_from_replica=localize,crush_location={labels}:]'
+  - 'read_from_replica=localize,crush_location={labels}:,'
+  releases: 'ceph-csi >=3.8.0, ceph-csi <3.12.0'
+  lasts: true
+  means: 'a topology label of the node is empty, and this release of ceph-csi hands it on to the kernel, which refuses the mount'
+  cure: 'Give the label a value or take it off the node ("kubectl label node {node} <label>-"), then delete the CSI node plugin pod there. Or switch read affinity off (spec.csi.readAffinity.enabled of the CephCluster). ceph-csi 3.12 and later leave empty labels out (Rook 1.15).'
+  run:
+  - {changes: 'kubectl label node {node} --overwrite <label>=<value>', if: 'to give the label a value'}
+  - {changes: 'kubectl label node {node} <label>-', if: 'or to take it off'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'then, unless ceph-fuse or rbd-nbd is in use'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"readAffinity":{"enabled":false}}}}''', if: 'or instead'}
+  seen:
+  - 'an error (exit status 22) occurred while running rbd args: [--id csi-rbd-node -m 192.0.2.1:6789 --keyfile=***stripped*** map replicapool/csi-vol-1 --device-type krbd --options noudev --options read_from_replica=localize,crush_location=zone:|region:eu]'
+  - 'an error (exit status 22) occurred while running rbd args: [--id csi-rbd-node -m 192.0.2.1:6789 --keyfile=***stripped*** map replicapool/csi-vol-1 --device-type krbd --options noudev --options read_from_replica=localize,crush_location=region:eu|zone:]'
+  - 'an error (exit status 32) occurred while running mount args: [-t ceph 192.0.2.1:6789:/volumes/csi/csi-vol-1/ab /var/lib/kubelet/plugins/kubernetes.io/csi/cephfs.csi.ceph.com/ab/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-1,mds_namespace=myfs,read_from_replica=localize,crush_location=region:eu|zone:,_netdev]'
+  source: https://github.com/ceph/ceph-csi/commit/f11fa815c
+- id: csi-requested-read-only-file-system
+  says: 'requested read-only file system'
+  lasts: true
+  means: 'the pod mounts the claim read-only, and a file system can grow only where it is mounted writable'
+  cure: 'Nothing is lost. Stop the pods that mount the claim read-only, let a pod mount it writable until "kubectl get pvc" shows the new size, and start the others again.'
+  look: ['PersistentVolumeClaim/{claim_ns}/{claim} status.capacity.storage']
+  seen: 'MountVolume.NodeExpandVolume failed for volume "pvc-1" requested read-only file system'
+  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/util/operationexecutor/operation_generator.go
+- id: csi-running-mount-args-ceph-v2
+  says: 'running mount args: [-t ceph v2:'
+  lasts: true
+  means: 'the mount was given no monitor address that it understands: it knows plain ones, and none with a prefix such as v2:'
+  cure: 'Write plain addresses into monitors of config.json in the ConfigMap ceph-csi-config, one for each monitor, such as 192.0.2.1:6789, without v2: before and /0 behind. Then restart the pods of the driver.'
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod>', if: 'then, for the node plugin on {node}'}
+  seen: 'an error (exit status 234) occurred while running mount args: [-t ceph v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0:/volumes/csi/a /b] stderr: unable to get monitor info from DNS SRV with service name: ceph-mon'
+  source: https://github.com/ceph/ceph-csi/issues/3309
+- id: csi-staging-path-does-not-exist-microk8s-whose-kubelet
+  says: 'desc = staging path {path} does not exist on node'
+  if: ['Node metadata.labels.* has microk8s-', 'ConfigMap/rook-ceph-operator-config no data.ROOK_CSI_KUBELET_DIR_PATH']
+  releases: 'rook <1.20'
+  lasts: true
+  means: 'this is MicroK8s, whose kubelet does not work in /var/lib/kubelet, and the CSI driver was not told so'
+  cure: 'Set ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart) to /var/snap/microk8s/common/var/lib/kubelet. The CSI pods follow by themselves.'
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}'''}
+  fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH = /var/snap/microk8s/common/var/lib/kubelet']
+  seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = InvalidArgument desc = staging path /var/snap/microk8s/common/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount does not exist on node'
+  source: 'https://github.com/rook/rook/issues/12219'
+- id: csi-staging-path-does-not-exist-node
+  says: 'desc = staging path {path} does not exist on node'
+  if: ['Node metadata.labels.* has microk8s-', 'ConfigMap/rook-ceph-operator-config no data.ROOK_CSI_KUBELET_DIR_PATH']
+  releases: 'rook >=1.20'
+  lasts: true
+  means: 'this is MicroK8s, whose kubelet does not work in /var/lib/kubelet, and the CSI driver was not told so'
+  cure: 'Set the directory of the kubelet to /var/snap/microk8s/common/var/lib/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart). The pods follow by themselves.'
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/snap/microk8s/common/var/lib/kubelet"}}}}'''}
+  seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = InvalidArgument desc = staging path /var/snap/microk8s/common/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount does not exist on node'
+  source: https://github.com/rook/rook/issues/12219
+- id: csi-stash-json-image-metadata-path-no-space
+  says: 'failed to stash JSON image metadata for image ({image}) at path ({path}): {...}no space left on device'
+  lasts: true
+  means: 'the disk of this node that holds /var/lib/kubelet is full, so no volume can be mounted there'
+  cure: 'Free space on that disk: remove unused container images ("crictl rmi --prune") and old logs, or enlarge it. Volumes are then mounted by themselves; nothing in Ceph is affected.'
+  run:
+  - {changes: 'crictl rmi --prune', on: '{node}', if: 'if the node can pull its images again'}
+  - {reads: 'df -h /var/lib/kubelet', on: '{node}'}
+  seen: 'failed to stash JSON image metadata for image (replicapool/csi-vol-1) at path (/var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount/image-meta.json): open image-meta.json: no space left on device'
+  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/rbd_util.go
+- id: csi-stash-json-image-metadata-path-read-only
+  says: 'failed to stash JSON image metadata for image ({image}) at path ({path}): {...}read-only file system'
+  lasts: true
+  means: 'the disk of this node that holds /var/lib/kubelet has become read-only, mostly after an error of the disk'
+  cure: 'Look in the kernel log of the node for errors of that disk, move its pods away (kubectl drain), and check its file system or replace the disk. Volumes in Ceph are not affected.'
+  run:
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'before the disk is checked or replaced'}
+  - {reads: 'dmesg -T | grep -i -e error -e remount', on: '{node}'}
+  seen: 'failed to stash JSON image metadata for image (replicapool/csi-vol-1) at path (/var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount/image-meta.json): open image-meta.json: read-only file system'
+  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/rbd_util.go
+- id: csi-still-attached-node
+  says: 'is still attached to node'
+  means: the volume cannot be deleted while a node still has it attached
+  cure: Delete the pod that uses it. If that node is gone for good, delete its VolumeAttachment after making sure that it no longer writes; the deletion is repeated by itself.
+  run:
+  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod that uses it'}
+  - {disrupts: 'kubectl delete volumeattachment <name>', if: 'if that node is gone for good and writes no more'}
+  seen: 'persistentvolume pvc-1 is still attached to node worker-1'
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+- id: csi-still-mounted-other-references
+  says: 'is still mounted by other references ['
+  lasts: true
+  means: 'the volume is mounted a second time on this node, so the kubelet does not let it go: by another PersistentVolume for the same folder, or because the directory of the kubelet is also reached by a second path (bind mount)'
+  cure: 'Look at the paths in the message. Another PersistentVolume: end its pods on this node too, and let new pods share one claim. A second path to the kubelet: drain the node, mount that disk at /var/lib/kubelet itself instead of a bind mount, and reboot.'
+  run:
+  - {disrupts: 'kubectl -n <namespace> delete pod <pods>', if: 'for another PersistentVolume, its pods on {node}'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'for a second path to the kubelet, before the mount is changed'}
+  seen: 'GetDeviceMountRefs check failed for volume "site" (UniqueName: "kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com^site") on node "worker1" : the device mount path "/var/lib/kubelet/plugins/kubernetes.io/csi/pv/site/globalmount" is still mounted by other references [/var/lib/kubelet/plugins/kubernetes.io/csi/pv/other/globalmount]'
+  source: https://github.com/kubernetes/kubernetes/issues/105323
+- id: csi-timestamp-read-file-does-not-match-what
+  says: 'timestamp read from file does not match what was written'
+  in: [csi-, rook-ceph., ceph-csi, VolumeConditionAbnormal, Pod]
+  means: 'the check of ceph-csi reads other data from the volume than it wrote a moment ago: Ceph or the mount on this node does not work rightly'
+  cure: 'Stop writing programs on this volume if you can, and look at ceph health detail and at the kernel log of the node. Move the pod to another node, which mounts the volume anew; compare the data with a backup before you go on.'
+  run:
+  - {disrupts: 'kubectl cordon {node} && kubectl -n {claim_ns} delete pod <pod>', if: 'to move the pod to another node'}
+  - {reads: 'dmesg -T | tail -30', on: '{node}'}
+  seen: 'volume condition abnormal: timestamp read from file does not match what was written'
+  source: https://github.com/ceph/ceph-csi/blob/devel/internal/health-checker/filechecker.go
+- id: csi-umount-target-busy
+  says: 'umount: {path}: target is busy'
+  means: 'a process on the node still has a file of this volume open, so the volume cannot be taken off and its pod does not end'
+  cure: 'Find the process with fuser or lsof on {node} and end it: often a shell, a backup or a monitoring agent that sees the folders of the kubelet. Do not unmount with -l: the volume would then be used twice.'
+  run:
+  - {reads: 'fuser -vm {path}', on: '{node}'}
+  seen: 'umount: /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/0a1b/globalmount/0001-0009-rook-ceph: target is busy.'
+  source: https://github.com/kubernetes/mount-utils/blob/master/mount_linux.go
+- id: csi-unknown-filesystem-type
+  says: 'unknown filesystem type ''{type}'''
+  lasts: true
+  means: 'the kernel of the node cannot mount {type}, since the module is missing or may not be loaded'
+  cure: 'Load it on {node} with modprobe and install the package with the extra modules of the kernel if it is not there. Or choose another csi.storage.k8s.io/fstype for new volumes.'
+  look: ['Node status.nodeInfo.kernelVersion']
+  run:
+  - {changes: 'modprobe -v {type}', on: '{node}'}
+  seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/0a1b/globalmount: unknown filesystem type ''xfs''.'
+  source: https://www.kernel.org/pub/linux/utils/util-linux/
+- id: csi-unmountdevice-failed-load-volume-data-file
+  says: 'UnmountDevice failed to load volume data file'
+  releases: 'kubernetes >=1.24, kubernetes <1.27.2'
+  lasts: true
+  means: 'the kubelets of Kubernetes 1.24.0 to 1.27.1 sometimes unmount a volume twice; the second time fails, and the node never gives the volume free'
+  cure: 'Restart the kubelet of this node; running pods go on. Kubernetes 1.24.14, 1.25.10, 1.26.5, 1.27.2 and later do not have this fault.'
+  run:
+  - {disrupts: 'systemctl restart kubelet', on: '{node}'}
+  seen: 'kubernetes.io/csi: UnmountDevice failed to load volume data file [/var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/9ea2]: kubernetes.io/csi: failed to open volume data file'
+  source: https://github.com/kubernetes/kubernetes/pull/116138
+- id: csi-unmounter-failed-load-volume-data-file
+  says: 'unmounter failed to load volume data file'
+  lasts: true
+  means: 'the kubelet of this node still looks after a volume of a pod whose folder is half removed, so the pod does not end'
+  cure: 'Look with "findmnt" on the node that nothing is mounted below the folder in the message. Then restart the kubelet of this node; running pods go on. If it comes back, upgrade Kubernetes.'
+  run:
+  - {reads: 'findmnt -l | grep kubernetes.io~csi', on: '{node}'}
+  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if nothing is mounted below the folder in the message'}
+  seen: 'kubernetes.io/csi: unmounter failed to load volume data file [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount]: kubernetes.io/csi: failed to open volume data file [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/vol_data.json]: open /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/vol_data.json: no such file or directory'
+  source: 'https://github.com/kubernetes/kubernetes/issues/101378'
+- id: csi-volume-mode-ephemeral-not-supported-driver-only
+  says: 'volume mode "Ephemeral" not supported by driver {driver} (only supports'
+  lasts: true
+  means: 'the pod names the driver {driver} directly among its volumes (csi:), and that driver serves only volumes of claims'
+  cure: 'Use a claim instead. If the volume should live and die with the pod, write ephemeral.volumeClaimTemplate with a StorageClass of Rook into that volume of the pod.'
+  run:
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to put a claim in its place'}
+  seen: 'MountVolume.SetUp failed for volume "data" : volume mode "Ephemeral" not supported by driver rook-ceph.rbd.csi.ceph.com (only supports ["Persistent"])'
+  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_mounter.go
+- id: csi-volume-not-safe-detach-but-maxwaitforunmountduration
+  says: 'volume is not safe to detach, but maxWaitForUnmountDuration'
+  weak: true
+  means: 'the node did not unmount the volume within six minutes, mostly because it is down, and Kubernetes then took it away by force'
+  cure: 'Make sure that the old node is really off, or reboot it before it takes pods again: two nodes that write to one RBD image destroy its file system.'
+  seen: 'attacherDetacher.DetachVolume started for volume "pvc-1" on node "10.0.0.2" This volume is not safe to detach, but maxWaitForUnmountDuration 6m0s expired, force detaching'
+  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/controller/volume/attachdetach/reconciler/reconciler.go
+- id: csi-volume-still-use-node-according-status
+  says: 'volume is still in use by node, according to Node status'
+  weak: true
+  means: 'the node that had the volume last still lists it as in use: its pod has not ended there, or the unmount fails'
+  cure: A moment is normal. If it lasts, end the pods of that node that hang in Terminating, and bring its node plugin to run.
+  seen: 'DetachVolume failed for volume "pvc-1" (UniqueName: "kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com^0001") on node "node-1" : volume is still in use by node, according to Node status'
+  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/util/operationexecutor/operation_generator.go
+- id: csi-volumemounts-name-not-found
+  says: 'volumeMounts[{number}].name: Not found: "{volume}"'
+  lasts: true
+  means: 'a container is to mount volume {volume}, but nothing says what this volume is'
+  cure: 'Add {volume} to the volumes as well. For the CSI drivers CSI_RBD_PLUGIN_VOLUME belongs to CSI_RBD_PLUGIN_VOLUME_MOUNT (CephFS: CSI_CEPHFS_PLUGIN_VOLUME); from Rook 1.20 each entry of nodePlugin.volumes in the Driver needs volume and mount.'
+  run:
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20'}
+  seen: 'DaemonSet.apps "csi-rbdplugin" is invalid: spec.template.spec.containers[1].volumeMounts[13].name: Not found: "host-nix"'
+  source: 'https://github.com/rook/rook/pull/10942'
+- id: csi-write-ceph-configuration-read-only-file-system
+  says: 'failed to write ceph configuration file (open /etc/ceph/ceph.conf: read-only file system)'
+  lasts: true
+  means: 'image and manifests of ceph-csi are of different releases: these mount a ceph.conf, which that image wants to write itself'
+  cure: 'Take image and manifests, or the chart, of the same release of ceph-csi.'
+  look: ['Object spec.containers.*.image']
+  seen: 'F0304 12:23:20.689566 1 cephcsi.go:217] failed to write ceph configuration file (open /etc/ceph/ceph.conf: read-only file system)'
+  source: 'https://github.com/ceph/ceph-csi/issues/2918'

@@ -1,0 +1,55 @@
+messages:
+- id: kube-ovn-create-log-file-open-var-kube-ovn
+  says: 'failed to create log file: open /var/log/kube-ovn/{file}: no such file or directory'
+  lasts: true
+  means: 'the manifest does not mount /var/log/kube-ovn, into which this release writes its log {file}, as with the manifest of kube-ovn-speaker before 1.14.16'
+  cure: 'Mount the host folder /var/log/kube-ovn (type DirectoryOrCreate) at the same path in the DaemonSet, or apply speaker.yaml of the installed release once more.'
+  look: ['DaemonSet/kube-ovn-speaker spec.template.spec.containers.*.volumeMounts.*.mountPath']
+  run:
+  - {disrupts: 'kubectl -n kube-system edit daemonset kube-ovn-speaker'}
+  seen: 'failed to create log file: open /var/log/kube-ovn/kube-ovn-speaker.log: no such file or directory'
+  source: https://github.com/kubeovn/kube-ovn/pull/5959
+- id: kube-ovn-found-another-leader-exiting-process-restart
+  says: 'found another {db} leader at {address}, exiting process to restart'
+  in: [ovn-central, ovn-ic]
+  releases: 'kube-ovn >=1.14.21, kube-ovn <1.15.22'
+  means: 'two members said for a moment that they lead the {db} database, as happens while the lead changes, and this release restarts the pod at once over that'
+  cure: 'Single restarts are harmless. If they go on, find out why the lead changes so often: slow disks under /etc/origin/ovn, want of CPU, or a bad network between the control-plane nodes. Releases 1.15.22 and 1.16.3 wait for a few looks before they restart.'
+  look: ['Deployment/ovn-central spec.template.spec.containers.*.resources.limits']
+  run:
+  - {reads: 'kubectl ko nb status'}
+  - {reads: 'kubectl ko sb status'}
+  seen: 'found another ovn-nb leader at 192.168.10.12, exiting process to restart'
+  source: https://github.com/kubeovn/kube-ovn/pull/7145
+- id: kube-ovn-found-another-leader-exiting-process-restart-in-ovn-central
+  says: 'found another {db} leader at {address}, exiting process to restart'
+  in: [ovn-central, ovn-ic]
+  releases: 'kube-ovn >=1.16.0, kube-ovn <1.16.3'
+  means: 'two members said for a moment that they lead the {db} database, as happens while the lead changes, and this release restarts the pod at once over that'
+  cure: 'Single restarts are harmless. If they go on, find out why the lead changes so often: slow disks under /etc/origin/ovn, want of CPU, or a bad network between the control-plane nodes. Releases 1.15.22 and 1.16.3 wait for a few looks before they restart.'
+  look: ['Deployment/ovn-central spec.template.spec.containers.*.resources.limits']
+  run:
+  - {reads: 'kubectl ko nb status'}
+  - {reads: 'kubectl ko sb status'}
+  seen: 'found another ovn-nb leader at 192.168.10.12, exiting process to restart'
+  source: https://github.com/kubeovn/kube-ovn/pull/7145
+- id: kube-ovn-node-name-must-specified
+  says: '--node-name must be specified'
+  in: [kube-ovn-speaker]
+  lasts: true
+  means: 'the manifest of kube-ovn-speaker is older than the image, which wants to know the name of its node'
+  cure: 'Add the variable NODE_NAME with valueFrom.fieldRef.fieldPath spec.nodeName to DaemonSet kube-ovn-speaker, or apply speaker.yaml of the installed release.'
+  run:
+  - {disrupts: 'kubectl -n kube-system edit daemonset kube-ovn-speaker'}
+  seen: '"failed to parse config" err="missing required flags: --node-name must be specified (usually via NODE_NAME env from downward API)"'
+  source: https://github.com/kubeovn/kube-ovn/pull/6669
+- id: kube-ovn-two-same-name-chassises-one-db-insane
+  says: 'two same-name chassises in one db is insane'
+  lasts: true
+  means: 'two clusters that OVN connects have the same name (az-name)'
+  cure: 'Give each cluster its own az-name in its ConfigMap ovn-ic-config. Then take the old entry out of the common database with clean-ic-az-db.sh of Kube-OVN.'
+  look: ['ConfigMap/ovn-ic-config data.az-name']
+  run:
+  - {changes: 'kubectl -n kube-system patch configmap ovn-ic-config --type merge -p ''{"data":{"az-name":"<name>"}}''', if: 'in one of the two clusters'}
+  seen: 'two same-name chassises in one db is insane'
+  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/ovs/ovn-ic-sbctl.go

@@ -1,0 +1,91 @@
+messages:
+- id: kube-ovn-alert-certificate-expired
+  says: 'alert certificate expired'
+  in: [ovn, ovs, kube-ovn]
+  means: the certificates of the OVN databases have expired, so no part of Kube-OVN can talk to them
+  cure: 'Renew Secret kube-ovn-tls with generate-ssl.sh of the release, then restart ovn-central, kube-ovn-controller and, one node after the other, ovs-ovn. Running pods keep their network as long as ovs-ovn is not restarted before ovn-central.'
+  run:
+  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem --dry-run=client -o yaml | kubectl apply -f -', if: 'with the files that generate-ssl.sh makes'}
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment ovn-central', if: 'then'}
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'once ovn-central is Ready'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName=<node>', if: 'last, one node after the other'}
+  seen: 'stream_ssl|WARN|SSL_accept: error:14094415:SSL routines:ssl3_read_bytes:sslv3 alert certificate expired'
+  source: https://github.com/canonical/hotsos/issues/428
+- id: kube-ovn-failed-load-client-certificates
+  says: 'failed to load client certificates from {path}'
+  in: [ovn, ovs, kube-ovn]
+  means: 'SSL is switched on for Kube-OVN, and its certificates are missing: the Secret kube-ovn-tls does not exist or is empty'
+  cure: 'Create the Secret kube-ovn-tls in kube-system: upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh of the release. Or set ENABLE_SSL to false for all parts of Kube-OVN. Then restart the pods of ovn-central.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'with chart v2'}
+  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the files that generate-ssl.sh makes'}
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment ovn-central', if: 'then'}
+  seen: 'stream_ssl|ERR|failed to load client certificates from /var/run/tls/cacert: error:80000002:system library::No such file or directory'
+  source: https://github.com/harvester/harvester/issues/9997
+- id: kube-ovn-ovs-system-id-not-set-empty
+  says: 'ovs system-id is not set or is empty'
+  means: 'Open vSwitch of this node has no identity, since its database was made anew or its pod has not finished its start'
+  cure: 'Delete the pod of ovs-ovn on that node, which sets it at its start, then the one of kube-ovn-cni. The network of the node is cut for some seconds.'
+  look: ['Pods kube-system app=ovs']
+  run:
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is well, one node at a time (its pods lose their network for a moment)'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'once ovs-ovn is Ready'}
+  seen: 'ovs system-id is not set or is empty'
+  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ipsec.go
+- id: kube-ovn-secret-kube-ovn-tls-not-found
+  says: 'secret "kube-ovn-tls" not found'
+  means: SSL is switched on for Kube-OVN, but the secret with its certificates does not exist
+  cure: 'Install or upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true: it makes the secret. With plain manifests run generate-ssl.sh of the release first. All pods of Kube-OVN must have the same value of ENABLE_SSL.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'with chart v2'}
+  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the files that generate-ssl.sh makes'}
+  seen: 'MountVolume.SetUp failed for volume "kube-ovn-tls" : secret "kube-ovn-tls" not found'
+  source: https://github.com/harvester/harvester/issues/9997
+- id: kube-ovn-tls-file-missing-empty
+  says: 'kube-ovn TLS file {file} is missing or empty'
+  means: 'the databases of OVN shall speak TLS, and {file} is not in the pod: the secret kube-ovn-tls lacks that key'
+  cure: 'Complete the secret kube-ovn-tls (cacert, cert, key), then restart the pod.'
+  run:
+  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem --dry-run=client -o yaml | kubectl apply -f -', if: 'with the files that generate-ssl.sh made for this cluster'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then'}
+  seen: 'kube-ovn TLS file /var/run/tls/cert is missing or empty'
+  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/kube-ovn-tls-reload.sh
+- id: kube-ovn-tls-handshake-timeout
+  says: 'TLS handshake timeout'
+  if: ['Node status.nodeInfo.kernelVersion has 4.18.0-372.9.1.el8', 'DaemonSet/ovs-ovn metadata.name']
+  lasts: true
+  means: 'kernel {value} of this node breaks TCP connections that go through Open vSwitch'
+  cure: 'Upgrade the kernel of all nodes to 4.18.0-372.13.1.el8_6 or later and reboot them one after another: set noout and drain each node first.'
+  seen: 'Get "https://10.96.0.1:443/version": net/http: TLS handshake timeout'
+  source: https://github.com/kubeovn/kube-ovn/issues/1647
+- id: kube-ovn-tls-min-version-must-less-than-equal
+  says: 'TLS_MIN_VERSION ({low}) must be less than or equal to TLS_MAX_VERSION ({high})'
+  means: 'the lowest allowed TLS version of the OVN databases, {low}, is above the highest, {high}'
+  cure: 'Correct TLS_MIN_VERSION and TLS_MAX_VERSION in the settings of Kube-OVN, or leave both out.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.TLS_MIN_VERSION= --set networking.TLS_MAX_VERSION=', if: 'with chart v1, to leave both out'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.tlsMinVersion= --set networking.tlsMaxVersion=', if: 'with chart v2'}
+  seen: 'TLS_MIN_VERSION (TLS13) must be less than or equal to TLS_MAX_VERSION (TLS12)'
+  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/ovn-db-ssl-options.sh
+- id: kube-ovn-unsupported-tls-cipher-suite
+  says: 'unsupported TLS cipher suite: {suite}'
+  lasts: true
+  means: 'the settings of Kube-OVN name the cipher {suite}, which it does not know by this name'
+  cure: 'Write the names of the language Go into TLS_CIPHER_SUITES (chart v1, install.sh) or tlsCipherSuites (chart v2), such as TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384, or leave it empty.'
+  run:
+  - {reads: 'helm -n kube-system get values kube-ovn -o yaml > kube-ovn-values.yaml'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> -f kube-ovn-values.yaml', if: 'with the corrected file'}
+  seen: 'invalid cipher suite ECDHE-RSA-AES256-GCM-SHA384: unsupported TLS cipher suite: ECDHE-RSA-AES256-GCM-SHA384'
+  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/metrics/server.go
+- id: kube-ovn-unsupported-tls-version
+  says: 'unsupported TLS version: {version}'
+  lasts: true
+  means: 'the settings of Kube-OVN name the TLS version {version}, which does not exist for it'
+  cure: 'Set TLS_MIN_VERSION and TLS_MAX_VERSION (chart v1, install.sh) or tlsMinVersion and tlsMaxVersion (chart v2) to TLS12 or TLS13, or leave them empty.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.TLS_MIN_VERSION=TLS12 --set networking.TLS_MAX_VERSION=TLS13', if: 'with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.tlsMinVersion=TLS12 --set networking.tlsMaxVersion=TLS13', if: 'with chart v2'}
+  seen: 'unsupported TLS version: 1.4'
+  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/metrics/server.go

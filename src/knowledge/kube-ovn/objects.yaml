@@ -1,0 +1,169 @@
+objects:
+- id: kube-ovn-object-secret-kube-ovn-tls
+  object: Secret kube-ovn-tls
+  made_by: the chart when SSL is switched on, or generate-ssl.sh of the release
+  needed_by: ovn-central, ovs-ovn, kube-ovn-controller, kube-ovn-monitor and kube-ovn-pinger when ENABLE_SSL is true
+  cure: 'Upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh; the waiting pods then start by themselves.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'with chart v2'}
+  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the files that generate-ssl.sh makes'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-tls-secret.yaml
+- id: kube-ovn-object-service-ovn-nb
+  object: Service ovn-nb
+  made_by: the chart or install.sh of Kube-OVN
+  needed_by: kube-ovn-controller; its one endpoint is the ovn-central pod that leads the northbound database
+  cure: 'Apply the chart or manifest of the release again. If the service has no endpoint, cure ovn-central instead.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/nb-svc.yaml
+- id: kube-ovn-object-service-ovn-sb
+  object: Service ovn-sb
+  made_by: the chart or install.sh of Kube-OVN
+  needed_by: ovn-controller in ovs-ovn on every node, and kube-ovn-controller
+  cure: 'Apply the chart or manifest of the release again. If the service has no endpoint, cure ovn-central instead.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/sb-svc.yaml
+- id: kube-ovn-object-service-ovn-northd
+  object: Service ovn-northd
+  made_by: the chart or install.sh of Kube-OVN
+  needed_by: the leader check of ovn-central
+  cure: 'Apply the chart or manifest of the release again. If the service has no endpoint, cure ovn-central instead.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/northd-svc.yaml
+- id: kube-ovn-object-serviceaccount-ovn
+  object: ServiceAccount ovn
+  made_by: the chart or install.sh of Kube-OVN
+  needed_by: kube-ovn-controller and, in older releases, all pods of Kube-OVN
+  cure: 'Apply the chart or manifest of the release again.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-sa.yaml
+- id: kube-ovn-object-serviceaccount-ovn-ovs
+  object: ServiceAccount ovn-ovs
+  made_by: the chart or install.sh of Kube-OVN, from 1.12 on
+  needed_by: ovn-central and ovs-ovn
+  cure: 'Apply the whole chart or manifest of the release; an upgrade of the images alone does not make it.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-sa.yaml
+- id: kube-ovn-object-serviceaccount-kube-ovn-cni
+  object: ServiceAccount kube-ovn-cni
+  made_by: the chart or install.sh of Kube-OVN, from 1.12 on
+  needed_by: DaemonSet kube-ovn-cni
+  cure: 'Apply the whole chart or manifest of the release; an upgrade of the images alone does not make it.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-sa.yaml
+- id: kube-ovn-object-serviceaccount-kube-ovn-app
+  object: ServiceAccount kube-ovn-app
+  made_by: the chart or install.sh of Kube-OVN, from 1.12 on
+  needed_by: kube-ovn-monitor and kube-ovn-pinger
+  cure: 'Apply the whole chart or manifest of the release; an upgrade of the images alone does not make it.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-sa.yaml
+- id: kube-ovn-object-clusterrole-system-ovn
+  object: ClusterRole system:ovn
+  made_by: the chart or install.sh of Kube-OVN
+  needed_by: kube-ovn-controller, for all kinds of the group kubeovn.io
+  cure: 'Apply the whole chart or manifest of the release; new releases need new rights.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-CR.yaml
+- id: kube-ovn-object-clusterrole-system-ovn-ovs
+  object: ClusterRole system:ovn-ovs
+  made_by: the chart or install.sh of Kube-OVN
+  needed_by: ovn-central, to label its leader, and ovs-ovn
+  cure: 'Apply the whole chart or manifest of the release. Without it no ovn-central pod gets its leader label, and Services ovn-nb and ovn-sb stay empty.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-CR.yaml
+- id: kube-ovn-object-clusterrole-system-kube-ovn-cni
+  object: ClusterRole system:kube-ovn-cni
+  made_by: the chart or install.sh of Kube-OVN
+  needed_by: kube-ovn-cni
+  cure: 'Apply the whole chart or manifest of the release.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-CR.yaml
+- id: kube-ovn-object-clusterrole-system-kube-ovn-app
+  object: ClusterRole system:kube-ovn-app
+  made_by: the chart or install.sh of Kube-OVN
+  needed_by: kube-ovn-monitor and kube-ovn-pinger
+  cure: 'Apply the whole chart or manifest of the release.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-CR.yaml
+- id: kube-ovn-object-configmap-ovn-vpc-nat-config
+  object: ConfigMap ovn-vpc-nat-config
+  made_by: the chart or install.sh of Kube-OVN
+  needed_by: kube-ovn-controller, for the image of VPC NAT gateways
+  cure: 'Apply the chart or manifest again, or create it with the key image.'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values', if: 'with Helm'}
+  - {changes: 'kubectl -n kube-system create configmap ovn-vpc-nat-config --from-literal=image=docker.io/kubeovn/vpc-nat-gateway:<release>', if: 'without it, with the release of Kube-OVN'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/vpc-nat-config.yaml
+- id: kube-ovn-object-configmap-ovn-vpc-nat-gw-config
+  object: ConfigMap ovn-vpc-nat-gw-config
+  made_by: the chart or install.sh of Kube-OVN
+  needed_by: kube-ovn-controller, to switch VPC NAT gateways on
+  cure: 'Apply the chart or manifest again, or create it with enable-vpc-nat-gw "true".'
+  run:
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values', if: 'with Helm'}
+  - {changes: 'kubectl -n kube-system create configmap ovn-vpc-nat-gw-config --from-literal=enable-vpc-nat-gw=true', if: 'without it'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/vpc-nat-config.yaml
+- id: kube-ovn-object-configmap-ovn-external-gw-config
+  object: ConfigMap ovn-external-gw-config
+  made_by: the administrator, only where the default VPC gets floating addresses
+  needed_by: kube-ovn-controller and kube-ovn-cni, for the external gateway of the default VPC
+  cure: 'Create it with external-gw-nodes and external-gw-nic if pods of the default VPC shall have floating addresses; else nothing is missing.'
+  run:
+  - {changes: 'kubectl -n kube-system apply -f <file of the configmap>', if: 'only if pods of the default VPC shall have floating addresses'}
+  source: https://github.com/kubeovn/kube-ovn/issues/2051
+- id: kube-ovn-object-customresourcedefinition-subnets-kubeovn-io
+  object: CustomResourceDefinition subnets.kubeovn.io
+  made_by: the chart or install.sh of Kube-OVN
+  needed_by: every part of Kube-OVN
+  cure: 'Apply the definitions of the release. Never delete them on a running cluster: all subnets and addresses would go with them.'
+  run:
+  - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <installed release> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values', if: 'with chart v1'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/kube-ovn-crd.yaml
+- id: kube-ovn-object-customresourcedefinition-ips-kubeovn-io
+  object: CustomResourceDefinition ips.kubeovn.io
+  made_by: the chart or install.sh of Kube-OVN
+  needed_by: kube-ovn-controller, which keeps the address of every pod in it
+  cure: 'Apply the definitions of the release, then restart Deployment kube-ovn-controller, which writes the addresses again.'
+  run:
+  - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <installed release> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values', if: 'with chart v1'}
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'then'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/kube-ovn-crd.yaml
+- id: kube-ovn-object-customresourcedefinition-kubeovn-io
+  object: CustomResourceDefinition *.kubeovn.io
+  made_by: the chart or install.sh of Kube-OVN; each release adds some
+  needed_by: kube-ovn-controller, which does not start while one that it watches is missing
+  cure: 'Apply the definitions of the installed release. Helm does not upgrade the crds folder of chart v2 by itself: apply kube-ovn-crd.yaml by hand.'
+  run:
+  - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <installed release> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values', if: 'with chart v1'}
+  source: https://github.com/kubeovn/kube-ovn/pull/880
+- id: kube-ovn-object-subnet-ovn-default
+  object: Subnet ovn-default
+  made_by: kube-ovn-controller at its first start
+  needed_by: all pods without a subnet of their own
+  cure: 'Restart Deployment kube-ovn-controller; it makes the subnet from its arguments --default-cidr and --default-gateway.'
+  run:
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/init.go
+- id: kube-ovn-object-subnet-join
+  object: Subnet join
+  made_by: kube-ovn-controller at its first start
+  needed_by: every node, to reach the pods through its interface ovn0
+  cure: 'Restart Deployment kube-ovn-controller; it makes the subnet from its argument --node-switch-cidr.'
+  run:
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
+  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/init.go

@@ -1,0 +1,46 @@
+objects:
+- id: kubernetes-object-storageclass
+  object: StorageClass *
+  made_by: the administrator, or the chart that made the pool
+  needed_by: whoever makes, grows or deletes a volume or a bucket of this class
+  cure: Create the StorageClass again, with the parameters that it had. If only a claim that is being deleted still needs it, delete the class again when the claim is gone.
+  run:
+  - {changes: 'kubectl apply -f <file>', if: 'from its manifest or a backup'}
+  source: https://github.com/rook/rook/issues/12516
+
+# Things that pods need
+- id: kubernetes-object-configmap-kube-root-ca-crt
+  object: ConfigMap kube-root-ca.crt
+  made_by: kube-controller-manager, in every namespace
+  needed_by: every pod that talks to the API server
+  cure: Look whether kube-controller-manager runs; it writes the ConfigMap again within seconds.
+  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/serviceaccount/admission.go
+- id: kubernetes-object-priorityclass-system-node-critical
+  object: PriorityClass system-node-critical
+  made_by: the API server itself
+  needed_by: CSI node plugins and other pods that a node cannot do without
+  cure: Restart the API server, which recreates it.
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/scheduling/v1/helpers.go
+- id: kubernetes-object-priorityclass-system-cluster-critical
+  object: PriorityClass system-cluster-critical
+  made_by: the API server itself
+  needed_by: CSI controller pods
+  cure: Restart the API server, which recreates it.
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/scheduling/v1/helpers.go
+- id: kubernetes-object-customresourcedefinition-prometheusrules-monitoring-coreos-com
+  object: CustomResourceDefinition prometheusrules.monitoring.coreos.com
+  made_by: the Prometheus operator
+  needed_by: the alerts of the Helm chart rook-ceph-cluster
+  cure: 'Install the Prometheus operator, or set monitoring.createPrometheusRules: false in the chart.'
+  run:
+  - {disrupts: 'helm -n {ns} upgrade <release> rook-release/rook-ceph-cluster --version <installed version> --reuse-values --set monitoring.createPrometheusRules=false', if: 'to do without the rules'}
+  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Monitoring/ceph-monitoring.md
+- id: kubernetes-object-csinode
+  object: 'CSINode *'
+  made_by: the kubelet of the node of that name
+  needed_by: attaching volumes to that node
+  cure: Restart the kubelet of the node, then delete the CSI node plugin pods there so that they register again.
+  run:
+  - {disrupts: 'systemctl restart kubelet', on: '{node}'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then, for each CSI node plugin on that node'}
+  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/nodeinfomanager/nodeinfomanager.go

@@ -1,0 +1,229 @@
+messages:
+- id: multus-cannot-find-valid-master-cni-config
+  says: 'cannot find valid master CNI config in'
+  means: no configuration of a default network lies in /etc/cni/net.d of this node, so thin Multus cannot write its own
+  cure: 'Bring the pod of the default network on this node to Running; it writes the file. If it runs, point --multus-autoconfig-dir and the host path of volume cni in DaemonSet kube-multus-ds to the folder it writes to, then restart the Multus pods.'
+  look: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
+  run:
+  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if the pod of the default network runs and writes to another folder'}
+  - {reads: 'ls -l /etc/cni/net.d', on: '{node}'}
+  seen: 'failed to create multus config: cannot find valid master CNI config in "/host/etc/cni/net.d"'
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/thin_entrypoint/main.go
+- id: multus-cannot-get-cniversion-master-cni-config-file
+  says: 'cannot get cniVersion in master CNI config file "{file}"'
+  lasts: true
+  means: 'the configuration of the default network on this node, {file}, has no cniVersion, which Multus needs'
+  cure: 'Add "cniVersion": "0.3.1" to {file} through whatever writes it (the ConfigMap or chart of the default network), then delete the Multus pod of the node. If the file belongs to a network that was removed, delete the file.'
+  run:
+  - {changes: 'rm /etc/cni/net.d/<file>', on: '{node}', if: 'if the file belongs to a network that was removed'}
+  - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'once the file has a cniVersion or is gone'}
+  seen: 'failed to create multus config: cannot get cniVersion in master CNI config file "/host/etc/cni/net.d/10-flannel.conflist": <nil>'
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/thin_entrypoint/main.go
+- id: multus-chained-master-failure-prevresult-lacks-single-named
+  says: 'chained master failure. PrevResult lacks a single named interface'
+  means: 'the ipvlan network has no master, and the plugin before it in the list did not make exactly one interface to build on'
+  cure: 'Name the interface of the host in master of the NetworkAttachmentDefinition.'
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  run:
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  seen: 'error adding container to network "storage": chained master failure. PrevResult lacks a single named interface'
+  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/ipvlan/ipvlan.go
+- id: multus-cni-version-while-master-plugin
+  says: 'Multus cni version is "{wanted}" while master plugin cni version is'
+  means: the argument --cni-version of Multus differs from the cniVersion of the default network
+  cure: 'Remove --cni-version from the arguments of DaemonSet kube-multus-ds; Multus then takes the version of the default network by itself.'
+  look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.args']
+  run:
+  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
+  seen: 'failed to create multus config: Multus cni version is "0.3.1" while master plugin cni version is "1.0.0"'
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/thin_entrypoint/main.go
+- id: multus-container-interface-no-veth-peer
+  says: 'container interface {iface} has no veth peer'
+  means: 'the network limits the bandwidth of {iface}, and the plugin bandwidth can do so only with interfaces of the bridge kind, not with macvlan or ipvlan'
+  cure: 'Take bandwidth out of the plugins in spec.config of the NetworkAttachmentDefinition. Ceph has its own limits for recovery, and switches can limit a port.'
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  run:
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  seen: 'plugin type="bandwidth" failed (add): container interface net1 has no veth peer: interface "net1" was not a veth interface'
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/bandwidth/main.go
+- id: multus-failed-create-ipvlan-device-resource-busy
+  says: 'failed to create ipvlan: device or resource busy'
+  means: the master interface is already in use as port of a bridge or bond, or as master of macvlan interfaces
+  cure: 'Name the bridge or bond itself as master in the NetworkAttachmentDefinition, and use either macvlan or ipvlan on one master, never both. The change holds for pods that are made afterwards.'
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  run:
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to name the bridge or bond as master in spec.config'}
+  - {reads: 'ip -d link', on: '{node}'}
+  seen: 'plugin type="ipvlan" failed (add): failed to create ipvlan: device or resource busy'
+  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/ipvlan/ipvlan.go
+- id: multus-failed-create-ipvlan-operation-not-supported
+  says: 'failed to create ipvlan: operation not supported'
+  lasts: true
+  means: 'the kernel of this node has no module ipvlan'
+  cure: 'Load it with "modprobe ipvlan" and write ipvlan into /etc/modules-load.d/cni.conf. If it is not found, install the package with the extra modules of the kernel, such as linux-modules-extra on Ubuntu.'
+  look: ['Node status.nodeInfo.kernelVersion']
+  run:
+  - {changes: 'modprobe ipvlan && echo ipvlan >> /etc/modules-load.d/cni.conf', on: '{node}'}
+  - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu, if the module is not found'}
+  seen: 'plugin type="ipvlan" failed (add): failed to create ipvlan: operation not supported'
+  source: 'https://github.com/containernetworking/plugins/blob/main/plugins/main/ipvlan/ipvlan.go'
+- id: multus-failed-create-macvlan-cannot-assign-requested
+  says: 'failed to create macvlan: cannot assign requested address'
+  lasts: true
+  means: 'the MAC address that the annotation gives the pod belongs to no single card: its first byte is odd, which marks multicast'
+  cure: 'Choose a MAC whose first byte is 02, 06, 0a or 0e, in the field mac of annotation k8s.v1.cni.cncf.io/networks, or leave mac out.'
+  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  seen: 'plugin type="macvlan" failed (add): failed to create macvlan: cannot assign requested address'
+  source: 'https://github.com/k8snetworkplumbingwg/multus-cni/issues/1378'
+- id: multus-failed-create-macvlan-device-resource-busy
+  says: 'failed to create macvlan: device or resource busy'
+  means: the master interface is already used in another way, as port of a bridge or bond, or as master of ipvlan interfaces
+  cure: 'Name the bridge or bond itself as master in the NetworkAttachmentDefinition instead of its member, and never use macvlan and ipvlan on the same master. The change holds for pods that are made afterwards.'
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  run:
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to name the bridge or bond as master in spec.config'}
+  - {reads: 'ip -d link', on: '{node}'}
+  seen: 'plugin type="macvlan" failed (add): failed to create macvlan: device or resource busy'
+  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/macvlan/macvlan.go
+- id: multus-failed-create-macvlan-operation-not-supported
+  says: 'failed to create macvlan: operation not supported'
+  lasts: true
+  means: 'the kernel of this node has no module macvlan'
+  cure: 'Load it with "modprobe macvlan" and write macvlan into /etc/modules-load.d/cni.conf. If it is not found, install the package with the extra modules of the kernel, such as linux-modules-extra on Ubuntu.'
+  look: ['Node status.nodeInfo.kernelVersion']
+  run:
+  - {changes: 'modprobe macvlan && echo macvlan >> /etc/modules-load.d/cni.conf', on: '{node}'}
+  - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu, if the module is not found'}
+  seen: 'plugin type="macvlan" failed (add): failed to create macvlan: operation not supported'
+  source: 'https://github.com/containernetworking/plugins/blob/main/plugins/main/macvlan/macvlan.go'
+- id: multus-failed-create-vlan-file-exists
+  says: 'failed to create vlan: file exists'
+  lasts: true
+  means: 'this VLAN id is in use on the master interface already, by the host or by another pod, and one interface carries each id once'
+  cure: 'Let the host have the VLAN interface, such as eth1.20, and change the NetworkAttachmentDefinition to type macvlan with that interface as master. All pods of a node can then share it.'
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  run:
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'once every node has the VLAN interface'}
+  - {reads: 'ip -d link show type vlan', on: '{node}'}
+  seen: 'plugin type="vlan" failed (add): failed to create vlan: file exists'
+  source: 'https://github.com/containernetworking/plugins/blob/main/plugins/main/vlan/vlan.go'
+- id: multus-failed-create-vlan-operation-not-supported
+  says: 'failed to create vlan: operation not supported'
+  lasts: true
+  means: the kernel of this node has no module 8021q, which VLAN interfaces need
+  cure: 'Load it with "modprobe 8021q" and write 8021q into /etc/modules-load.d/cni.conf. If it is not found, install the package with the extra modules of the kernel.'
+  look: ['Node status.nodeInfo.kernelVersion']
+  run:
+  - {changes: 'modprobe 8021q && echo 8021q >> /etc/modules-load.d/cni.conf', on: '{node}'}
+  seen: 'plugin type="vlan" failed (add): failed to create vlan: operation not supported'
+  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/vlan/vlan.go
+- id: multus-failed-find-cluster-master-cni-plugin
+  says: 'failed to find the cluster master CNI plugin'
+  means: no configuration of a default network lies in /etc/cni/net.d of this node, so the Multus daemon has nothing to delegate to
+  cure: 'Bring the pod of the default network (Calico, Cilium, Flannel, Kube-OVN) on this node to Running; it writes the file. If it runs, set multusAutoconfigDir in ConfigMap multus-daemon-config to the folder that it writes to (k3s uses another one). The Multus pod then recovers at its next restart.'
+  look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
+  run:
+  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the pod of the default network runs and writes to another folder'}
+  - {reads: 'ls -l /etc/cni/net.d', on: '{node}'}
+  seen: 'failed to create the configuration manager for the primary CNI plugin: failed to find the cluster master CNI plugin …'
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/server/config/manager.go
+- id: multus-failed-lookup-master-link-not-found
+  says: 'failed to lookup master "{master}": Link not found'
+  means: 'the node has no network interface {master}, which the NetworkAttachmentDefinition names as master'
+  cure: 'Give the storage interface the same name {master} on every node (netplan, udev or a bond), or set master in spec.config of the NetworkAttachmentDefinition to the name the nodes have. Keep the pods off nodes without that interface.'
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  run:
+  - {changes: 'ip link property add dev <interface> altname {master}', on: '{node}', if: 'if the node has the card under another name, until its next boot'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if no node has that name, to correct master in spec.config'}
+  - {reads: 'ip -br link', on: '{node}'}
+  seen: 'plugin type="ipvlan" failed (add): failed to lookup master "eth1": Link not found'
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/424
+- id: multus-invalid-mtu-must-0-master
+  says: 'invalid MTU {mtu}, must be [0, master MTU({most})]'
+  means: 'the NetworkAttachmentDefinition asks for MTU {mtu}, but the master interface of this node has only {most}'
+  cure: 'Set the MTU of the master interface to {mtu} on this node and on the switch, as on the others, or lower mtu in spec.config to {most}. All nodes of the storage network need the same value.'
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  run:
+  - {changes: 'ip link set dev <master interface> mtu {mtu}', on: '{node}', if: 'if the switch and the other nodes carry {mtu}, until the next boot'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to lower mtu to {most} for all nodes'}
+  seen: 'plugin type="macvlan" failed (add): invalid MTU 9000, must be [0, master MTU(1500)]'
+  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/macvlan/macvlan.go
+- id: multus-invalid-vlan-id-must-between
+  says: 'invalid VLAN ID {id} (must be between'
+  lasts: true
+  means: 'the NetworkAttachmentDefinition has VLAN number {id}, which does not exist'
+  cure: 'Set vlanId (vlan for type bridge) in spec.config to the number that the switch uses, between 1 and 4094.'
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  run:
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  seen: 'invalid VLAN ID 4097 (must be between 0 and 4095 inclusive)'
+  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/vlan/vlan.go
+- id: multus-master-field-required-specifies-host-interface-name
+  says: '"master" field is required. It specifies the host interface name'
+  lasts: true
+  means: 'the NetworkAttachmentDefinition makes a VLAN but does not say on which interface of the node'
+  cure: 'Add master with the name of the interface to spec.config, and vlanId with the number. The VLAN interface itself need not exist on the node.'
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  run:
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  seen: 'plugin type="vlan" failed (add): "master" field is required. It specifies the host interface name to create the VLAN for'
+  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/vlan/vlan.go
+- id: multus-no-default-route-interface-found
+  says: 'no default route interface found'
+  means: the NetworkAttachmentDefinition names no master interface, and the node has no default route to choose one by
+  cure: 'Write the name of the storage interface as master into spec.config of the NetworkAttachmentDefinition.'
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  run:
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  seen: 'plugin type="macvlan" failed (add): no default route interface found'
+  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/macvlan/macvlan.go
+- id: multus-plugin-type-macvlan-add-link-not-found
+  says: 'plugin type="macvlan"{...}failed (add): Link not found'
+  means: the node has no network interface with the name that master in the NetworkAttachmentDefinition gives
+  cure: Correct master in spec.config of the NetworkAttachmentDefinition to an interface of this node, or give the storage interface the same name on every node; waiting pods are retried by themselves.
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  run:
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if no node has that name, to correct master in spec.config'}
+  - {reads: 'ip -br link', on: '{node}'}
+  seen: 'error adding container to network "public-net": plugin type="macvlan" name="public-net" failed (add): Link not found'
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/581
+- id: multus-plugin-type-vlan-add-link-not-found
+  says: 'plugin type="vlan"{...}failed (add): Link not found'
+  means: 'the node has no network interface with the name that master in the NetworkAttachmentDefinition gives for its VLAN'
+  cure: 'Correct master in spec.config of the NetworkAttachmentDefinition to an interface of this node, or give the storage interface the same name on every node; waiting pods are retried by themselves.'
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  run:
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if no node has that name, to correct master in spec.config'}
+  - {reads: 'ip -br link', on: '{node}'}
+  seen: 'error adding container to network "public-net": plugin type="vlan" name="public-net" failed (add): Link not found'
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/vlan/vlan.go
+- id: multus-setup-vlan-tag-interface-operation-not-supported
+  says: 'failed to setup vlan tag on interface "{iface}": operation not supported'
+  means: 'the NetworkAttachmentDefinition puts pods on a VLAN of the bridge, and the kernel of this node cannot filter VLANs on bridges'
+  cure: 'Use a kernel with CONFIG_BRIDGE_VLAN_FILTERING, as the usual distributions have it. Or make a VLAN interface on the node and name it as master of a macvlan network instead.'
+  look: ['Node status.nodeInfo.kernelVersion', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  run:
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'once every node has a VLAN interface, to change to macvlan'}
+  seen: 'plugin type="bridge" failed (add): failed to setup vlan tag on interface "veth1a2b": operation not supported'
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
+- id: multus-unknown-ipvlan-mode
+  says: 'unknown ipvlan mode'
+  means: mode in the NetworkAttachmentDefinition is none that ipvlan knows
+  cure: 'Set mode in spec.config to l2 (the usual one), l3 or l3s.'
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  run:
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  seen: 'plugin type="ipvlan" failed (add): unknown ipvlan mode: "bridge"'
+  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/ipvlan/ipvlan.go
+- id: multus-unknown-macvlan-mode
+  says: 'unknown macvlan mode'
+  means: mode in the NetworkAttachmentDefinition is none that macvlan knows
+  cure: 'Set mode in spec.config to bridge; private, vepa and passthru keep Ceph pods of one node from talking to each other.'
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  run:
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  seen: 'plugin type="macvlan" failed (add): unknown macvlan mode: "l2"'
+  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/macvlan/macvlan.go

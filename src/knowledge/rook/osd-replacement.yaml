@@ -1,0 +1,271 @@
+messages:
+- id: rook-annotation-value-does-not-match-deployment-osd
+  says: 'annotation "{key}" value "{value}" does not match the deployment''s OSD id (expected "{expected}")'
+  lasts: true
+  means: 'the annotation {key} names another OSD than the one whose Deployment has it, so Rook replaces none'
+  cure: 'Make sure which OSD you mean. Then set the annotation on the Deployment of that OSD to the expected value, which ends with its own number.'
+  run:
+  - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-<id> {key}-', if: 'to take the wrong annotation back'}
+  seen: 'annotation "osd.rook.io/replace" value "yes-really-replace-osd-3" does not match the deployment''s OSD id (expected "yes-really-replace-osd-4")'
+  source: https://github.com/rook/rook/blob/master/design/ceph/osd-replacement.md
+- id: rook-delete-configmap-osd-replace-config-does-not-exist
+  says: 'failed to delete ConfigMap osd-replace-config; it does not exist'
+  releases: 'rook >=1.15.0, rook <1.15.4'
+  lasts: true
+  means: 'spec.storage.store.updateStore is still set after all OSDs were rebuilt, and this release of Rook stops over a note of that work that is gone'
+  cure: 'Remove updateStore from spec.storage.store of the CephCluster; the operator then goes on. Rook 1.15.4 and later do not stop there.'
+  run:
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"store":{"updateStore":null}}}}'''}
+  fix: ['CephCluster no spec.storage.store.updateStore']
+  seen: 'failed to create cluster: failed to start ceph osds: failed to delete the "osd-replace-config" configmap: failed to delete ConfigMap osd-replace-config; it does not exist. configmaps "osd-replace-config" not found'
+  source: https://github.com/rook/rook/commit/8dd237b46
+- id: rook-deployment-last-migrated-osd-id-not-found
+  says: 'deployment for the last migrated OSD with ID - {id} is not found'
+  lasts: true
+  means: 'osd.{id} was taken apart for its migration and has not come back, and until then Rook migrates no other OSD'
+  cure: 'Get the prepare job of its node or claim to finish: make room for a Pending pod, free a disk that is busy, or replace one with I/O errors; its log names any other reason. Its data is on the other OSDs meanwhile, so remove none of them. Rook goes on once osd.{id} runs.'
+  look: ['Pods {ns} app=rook-ceph-osd-prepare']
+  seen: 'op-osd: deployment for the last migrated OSD with ID - 3 is not found.'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/migrate.go
+- id: rook-did-not-match-pod-node-job-removed-cluster
+  says: 'didn''t match Pod''s node affinity/selector'
+  in: [rook-ceph-osd-prepare]
+  if: ['Object spec.nodeSelector.kubernetes\.io/hostname']
+  releases: 'rook <1.19'
+  means: 'the node {value} of this job was removed from the cluster, and this release of Rook leaves the job behind'
+  cure: 'If {value} is gone for good, delete the job; no data belongs to it. If the node is there, give it back its label kubernetes.io/hostname. Rook 1.19 and later delete it by themselves.'
+  run:
+  - {changes: 'kubectl -n {ns} delete job rook-ceph-osd-prepare-{value}', if: 'if the node {value} is gone for good'}
+  - {changes: 'kubectl label node <node> kubernetes.io/hostname={value} --overwrite', if: 'if it is there without its label'}
+  seen: '0/5 nodes are available: 5 node(s) didn''t match Pod''s node affinity/selector.'
+  source: https://github.com/rook/rook/commit/82a7edc26
+- id: rook-did-user-modify-deployment-remove-label
+  says: 'did a user modify the deployment and remove the label?'
+  means: an OSD Deployment lacks the label ceph-osd-id, by which Rook knows it
+  cure: Put the label ceph-osd-id with the number of the OSD back on that Deployment, or delete a Deployment that only copies the label app=rook-ceph-osd.
+  run:
+  - {changes: 'kubectl -n {ns} label deployment rook-ceph-osd-<id> ceph-osd-id=<id>', if: 'for the Deployment of an OSD that lacks the label'}
+  seen: 'failed to parse label "ceph-osd-id" on deployment "rook-ceph-osd-3". did a user modify the deployment and remove the label?'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/osd.go
+- id: rook-failed-check-if-osd-safe-destroy
+  says: 'failed to check if osd {id} is safe to destroy'
+  means: 'Ceph cannot say yet whether the data of osd.{id} stands elsewhere too, and Rook does not remove the OSD before'
+  cure: 'Wait until all PGs are active+clean; the removal then goes on by itself. If recovery does not move, it lacks OSDs or space: add them. Force the removal only when the disk is lost for good and ceph pg dump_stuck shows no PG without a copy.'
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {id}'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg dump_stuck'}
+  seen: 'failed to check if osd 3 is safe to destroy, retrying in 1m. failed to get safe-to-destroy status: exit status 11'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
+- id: rook-failed-convert-osd-id-integer
+  says: 'failed to convert OSD id "{id}" to integer'
+  lasts: true
+  means: 'the ConfigMap osd-migration-config, in which Rook notes the OSD that it moved last, has "{id}" instead of a number'
+  cure: 'Set data.osdID of the ConfigMap osd-migration-config to the number of the OSD that was moved last. Wipe no disk meanwhile.'
+  run:
+  - {changes: 'kubectl -n {ns} patch configmap osd-migration-config --type merge -p ''{"data":{"osdID":"<number>"}}''', if: 'with the number of the OSD that was moved last'}
+  seen: 'failed to get last migrated OSD ID: failed to convert OSD id "osd.3" to integer.: strconv.Atoi: parsing "osd.3": invalid syntax'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/migrate.go
+- id: rook-failed-get-osd-status
+  says: 'failed to get osd status for osd {id}'
+  lasts: true
+  means: 'Ceph has no osd.{id} any more, so there is nothing left to remove'
+  cure: 'See with ceph osd tree whether the number is right. If osd.{id} is gone there, but its Deployment still stands, delete the Deployment rook-ceph-osd-{id}.'
+  run:
+  - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-osd-{id}', if: 'if the number is right and Ceph has no osd.{id}'}
+  seen: 'failed to get osd status for osd 7: not found osd.7 in OSDDump'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
+- id: rook-failed-provision-replacement-destroyed-osd-device
+  says: 'failed to provision replacement for destroyed osd.{id} on device "{device}"'
+  lasts: true
+  means: 'the new disk {device} could not be set up for osd.{id}, mostly because it is faulty itself'
+  cure: 'Read the error that follows in this line, test the disk, and put in another one if it is faulty. Rook takes the good disk as a new OSD, perhaps with another number, and Ceph moves the data there by itself; nothing is lost.'
+  look: ['Pods {ns} app=rook-ceph-osd-prepare']
+  seen: 'failed to provision replacement for destroyed osd.3 on device "/dev/sdb", skipping. the destroyed slot may not have survived the failure. exit status 1'
+  source: https://github.com/rook/rook/blob/master/pkg/daemon/ceph/osd/replace.go
+- id: rook-failed-start-migration-due-unhealthy-osd-down-rook
+  says: 'failed to start migration due to unhealthy PGs'
+  if: ['Ceph health.checks.OSD_DOWN']
+  lasts: true
+  means: 'an OSD is down, and Rook rebuilds no OSD on new settings while a copy is missing'
+  cure: 'Bring the OSD back that ceph health detail names, or remove it if its disk is dead. The migration starts by itself once all PGs are active+clean.'
+  look: ['Pods {ns} app=rook-ceph-osd']
+  seen: 'failed to start migration due to unhealthy PGs: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/migrate.go
+- id: rook-failed-start-migration-due-unhealthy-osds-too-full
+  says: 'failed to start migration due to unhealthy PGs'
+  if: ['Ceph health.checks.PG_BACKFILL_FULL']
+  lasts: true
+  means: 'the OSDs are too full to finish the last move of data, and Rook rebuilds no further OSD before'
+  cure: 'Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then goes on by itself.'
+  seen: 'failed to start migration due to unhealthy PGs: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/migrate.go
+- id: rook-invalid-osd-id
+  says: 'invalid OSD ID: {id}'
+  in: [rook-ceph-purge-osd]
+  lasts: true
+  means: 'the Job that removes OSDs got {id} instead of a number'
+  cure: 'Replace <OSD-IDs> in osd-purge.yaml by the numbers of the OSDs, for example 3 or 3,5 without osd. and without blanks. Delete the old Job before you create it again.'
+  run:
+  - {changes: 'kubectl -n {ns} delete job rook-ceph-purge-osd'}
+  seen: 'invalid OSD ID: <OSD-IDs>. strconv.Atoi: parsing "<OSD-IDs>": invalid syntax'
+  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/osd-purge.yaml
+- id: rook-no-blank-device-available-yet-waiting-disk
+  says: 'no blank device available yet, waiting for the disk(s) to be swapped'
+  lasts: true
+  means: 'an OSD was taken out for its replacement, and Rook finds no empty new disk on this node yet'
+  cure: 'Put the new disk in. If it is there, see whether spec.storage selects it and whether it is really empty: Rook leaves a disk with partitions or an old filesystem alone. Clear it only when nobody needs its content.'
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.storage does not select the new disk'}
+  - {reads: 'lsblk -f', on: '{node}'}
+  seen: 'cephosd: no blank device available yet, waiting for the disk(s) to be swapped to replace destroyed osd(s) [3]'
+  source: https://github.com/rook/rook/blob/master/design/ceph/osd-replacement.md
+- id: rook-no-ceph-crash-silence
+  says: 'no ceph crash to silence'
+  if: ['Ceph health.checks.RECENT_CRASH']
+  means: 'the OSD was removed, but this release of Rook overlooks its crash reports, so the warning about them stays for two weeks'
+  cure: 'See with the first command whether only the removed OSD is named, then archive the reports with the second. Nothing else is wrong.'
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if only the removed OSD is named'}
+  seen: 'I | cephosd: no ceph crash to silence'
+  source: https://github.com/rook/rook/commit/1630ad104
+- id: rook-not-updating-osd-node-no-longer-exists
+  says: 'not updating OSD {id} on node "{name}". node no longer exists in the storage spec'
+  means: osd.{id} runs on {name}, but spec.storage no longer selects that node, so Rook neither updates nor removes the OSD
+  cure: Put {name} back into spec.storage.nodes, or remove the OSD for good by the documented steps after its data have moved away.
+  look: ['CephCluster spec.storage.nodes.*.name']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the OSD shall stay'}
+  seen: 'not updating OSD 3 on node "worker-1". node no longer exists in the storage spec. if the user wishes to remove OSDs from the node, they must do so manually.'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
+- id: rook-osd-does-not-exist-tree
+  says: 'OSD {id} does not exist in the osd tree'
+  lasts: true
+  means: 'the Deployment of osd.{id} asks for a replacement of its disk, but osd.{id} was removed from Ceph already'
+  cure: 'Remove the annotation osd.rook.io/replace from the Deployment. Rook makes a new OSD on the new disk without it.'
+  run:
+  - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-{id} osd.rook.io/replace-'}
+  seen: 'skipping OSD replacement request on deployment "rook-ceph-osd-3": OSD 3 does not exist in the osd tree'
+  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/cluster/osd/replace.go
+- id: rook-osd-healthy-cannot-removed-unless-down
+  says: 'osd.{id} is healthy. It cannot be removed unless it is ''down'''
+  means: the job that removes osd.{id} does nothing, because that OSD still runs
+  cure: 'Scale its Deployment to 0 and start the job again. Make sure before that osd.{id} is the one you mean.'
+  run:
+  - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-{id} --replicas=0', if: 'if osd.{id} is the one that shall go'}
+  seen: 'I | cephosd: osd.3 is healthy. It cannot be removed unless it is ''down'''
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
+- id: rook-osd-host-report-same-physical-device
+  says: 'OSD {id} and OSD {other} on host "{host}" report the same physical device(s) "{device}"'
+  lasts: true
+  means: 'osd.{id} and osd.{other} share the disk {device}, and Rook replaces only an OSD that has a disk of its own'
+  cure: 'Remove the annotation osd.rook.io/replace. Remove all OSDs of this disk one after the other instead, as the guide for OSD management says, and wait each time until all placement groups are active+clean. Then change the disk.'
+  run:
+  - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-{id} osd.rook.io/replace-'}
+  seen: 'OSD 3 and OSD 4 on host "node1" report the same physical device(s) "sdb"; replacement requires an OSD that owns its whole data device (osdsPerDevice > 1 is not supported)'
+  source: https://github.com/rook/rook/blob/master/design/ceph/osd-replacement.md
+- id: rook-osd-not-ok-destroy-retrying
+  says: 'osd.{id} is NOT ok to destroy, retrying'
+  means: the job that removes osd.{id} waits, because some of its data have no other full copy yet
+  cure: Wait while the data move away; the job then goes on by itself. If the numbers stand still, too few hosts or too little room are left for the copies; add OSDs. Do not set --force-osd-removal as long as placement groups are not clean.
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{id}'}
+  seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
+- id: rook-osd-not-ok-destroy-retrying-before-1-10-4
+  says: 'osd.{id} is NOT be ok to destroy, retrying'
+  releases: 'rook <1.10.4'
+  lasts: true
+  means: 'the removal job of this Rook release waits until osd.{id} is empty, but marks it "out" only afterwards, so its data never moves away'
+  cure: 'Mark it by hand: "ceph osd out osd.{id}". The data then moves to the other OSDs, and the job goes on by itself. Do not set --force-osd-removal as long as placement groups are not clean.'
+  run:
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{id}'}
+  seen: 'W | cephosd: osd.3 is NOT be ok to destroy, retrying in 1m until success'
+  source: https://github.com/rook/rook/commit/77f9e0d5b
+- id: rook-osd-not-ok-destroy-retrying-other-osds-too
+  says: 'osd.{id} is NOT ok to destroy, retrying'
+  if: ['Ceph health.checks.PG_BACKFILL_FULL']
+  lasts: true
+  means: 'the other OSDs are too full to take the data of osd.{id}'
+  cure: 'Add OSDs before this one goes: put in the new disk first. The job goes on by itself once all PGs are active+clean.'
+  seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
+- id: rook-osd-not-ok-destroy-retrying-someone-set-flag
+  says: 'osd.{id} is NOT ok to destroy, retrying'
+  if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
+  lasts: true
+  means: 'someone set the flag norecover, so the data of osd.{id} is copied nowhere else'
+  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset norecover. The job goes on by itself once all PGs are active+clean.'
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover', if: 'when the maintenance is over'}
+  seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
+- id: rook-osd-not-ok-destroy-retrying-someone-set-flag-nobackfill
+  says: 'osd.{id} is NOT ok to destroy, retrying'
+  if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
+  lasts: true
+  means: 'someone set the flag nobackfill, so the data of osd.{id} is copied nowhere else'
+  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset nobackfill. The job goes on by itself once all PGs are active+clean.'
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill', if: 'when the maintenance is over'}
+  seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
+- id: rook-osd-pvc-backed-replacement-supports-host-based
+  says: 'OSD {id} is PVC-backed{...}replacement supports host-based OSDs only'
+  lasts: true
+  means: 'osd.{id} lies on a PersistentVolumeClaim, and the annotation osd.rook.io/replace works only for OSDs on disks of a node'
+  cure: 'Remove the annotation. Remove the OSD as the guide for OSDs on a PVC says; Rook then makes a new claim and a new OSD. Wait until all placement groups are active+clean before you delete the old claim.'
+  run:
+  - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-{id} osd.rook.io/replace-'}
+  seen: 'OSD 2 is PVC-backed (label "ceph.rook.io/pvc" present); replacement supports host-based OSDs only'
+  source: https://github.com/rook/rook/blob/master/design/ceph/osd-replacement.md
+- id: rook-previously-migrated-osd-not-recreated-yet-deferring
+  says: 'previously migrated OSD is not recreated yet, deferring migration'
+  lasts: true
+  means: 'the OSD that was migrated last has not come back, and until then Rook migrates no other one'
+  cure: 'Get the prepare job of its node or claim to finish: make room for a Pending pod, free a disk that is busy, or replace one with I/O errors; its log names any other reason. Its data is on the other OSDs meanwhile, so remove none of them. Rook then goes on by itself.'
+  look: ['Pods {ns} app=rook-ceph-osd-prepare']
+  seen: 'op-osd: previously migrated OSD is not recreated yet, deferring migration of the next OSD'
+  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/cluster/osd/osd.go
+- id: rook-replace-osd-changing-blank-device-class-destroyed
+  says: 'replace osd: changing blank device "{device}" device class "{new}" to destroyed OSD device class "{old}"'
+  weak: true
+  means: 'the new disk {device} is of the class {new}, but the OSD keeps the class {old} of the disk that it replaces, and so stays in the pools of that class'
+  cure: 'If that is not wanted, set the class of the OSD anew with "ceph osd crush rm-device-class" and "ceph osd crush set-device-class". Its data then moves.'
+  run:
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush rm-device-class osd.<id>', if: 'if the OSD shall have the class {new}, which moves data'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush set-device-class {new} osd.<id>', if: 'and'}
+  seen: 'replace osd: changing blank device "sdd" device class "ssd" to destroyed OSD device class "hdd" for osd.4'
+  source: https://github.com/rook/rook/blob/master/pkg/daemon/ceph/osd/replace.go
+- id: rook-skipping-osd-replacement-because-pgs-not-healthy
+  says: 'skipping OSD replacement because pgs are not healthy'
+  weak: true
+  means: 'Rook moves the OSDs to the other store one by one, and starts with the next one only when all placement groups are active+clean'
+  cure: 'Wait for the recovery, or repair what "ceph health detail" names. Remove or wipe no OSD by hand meanwhile.'
+  seen: 'W | op-osd: skipping OSD replacement because pgs are not healthy. PG status: "cluster is not fully clean. PGs: [{StateName:active+clean Count:120} {StateName:active+undersized+degraded Count:9}]"'
+  source: https://github.com/rook/rook/blob/release-1.15/pkg/operator/ceph/cluster/osd/replace.go
+- id: rook-skipping-osd-replacement-because-pgs-not-healthy-before-1-16
+  says: 'skipping OSD replacement because pgs are not healthy'
+  releases: 'rook >=1.12, rook <1.16'
+  means: 'the OSDs are to be made anew one after the other for another store type, and the operator waits until all PGs are active+clean again'
+  cure: 'Wait while Ceph recovers. If the number of unclean PGs does not fall, look for OSDs that are down or full. Never delete the next OSD by hand meanwhile.'
+  seen: 'skipping OSD replacement because pgs are not healthy. PG status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
+  source: https://github.com/rook/rook/blob/v1.15.9/pkg/operator/ceph/cluster/osd/replace.go
+- id: rook-spec-storage-migration-confirmation-body-should
+  says: 'spec.storage.migration.confirmation in body should match'
+  lasts: true
+  means: 'the migration of the OSDs is confirmed with other words than Rook expects'
+  cure: 'Write exactly yes-really-migrate-osds to spec.storage.migration.confirmation. Rook then makes the OSDs anew, one after the other, and each time waits until all PGs are active+clean; so begin only with a healthy cluster that can do without one OSD.'
+  seen: 'The CephCluster "rook-ceph" is invalid: spec.storage.migration.confirmation: Invalid value: "yes": spec.storage.migration.confirmation in body should match ''^$|^yes-really-migrate-osds$'''
+  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Advanced/ceph-osd-mgmt.md
+- id: rook-update-storetype
+  says: 'to update storeType from "{store}" to ""'
+  releases: 'rook >=1.16.0, rook <1.16.2'
+  lasts: true
+  means: 'a migration of OSDs is allowed in the CephCluster, and this release of Rook takes the empty spec.storage.store.type for another kind of OSD, so it rebuilds one healthy OSD after the other without end'
+  cure: 'Set spec.storage.store.type of the CephCluster to {store} at once; that ends it. Then wait until all placement groups are active+clean. Rook 1.16.2 and later take an empty type for bluestore.'
+  run:
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"store":{"type":"{store}"}}}}'''}
+  fix: ['CephCluster spec.storage.store.type = {store}']
+  seen: 'I | op-osd: migration is required for OSD.3 to update storeType from "bluestore" to ""'
+  source: https://github.com/rook/rook/commit/e44dd3ad7
