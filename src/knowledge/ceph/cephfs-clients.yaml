@@ -129,7 +129,7 @@ messages:
   source: https://docs.ceph.com/en/latest/cephfs/disaster-recovery-experts/
 - id: ceph-evicting-unresponsive-client
   says: 'evicting unresponsive client'
-  means: a CephFS client did not answer for 5 minutes and was cut off; its node or network hangs
+  means: 'a CephFS client did not answer within the filesystem''s session_autoclose and was evicted; its node or network hangs'
   cure: 'Restart the pods that use CephFS on the node of the named client, once it is back: their mounts are dead. If many clients are named at once, repair the network of the MDS.'
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'when its node is back, for each pod there that uses CephFS'}

@@ -269,7 +269,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/erasure-code.rst
 - id: ceph-timed-out-during-smoke-test
   says: 'timed out during smoke test'
-  means: 'the monitors test each change of the CRUSH map and were too slow to finish that in 5 seconds'
+  means: 'the monitors test each change of the CRUSH map and were too slow to finish that within mon_lease'
   cure: 'Wait until the monitors have less to do, or give them more CPU (spec.resources.mon); the change is tried again. If it never ends, switch the test off for that one change with mon_osd_crush_smoke_test false, and on again afterwards.'
   look: ['CephCluster spec.resources.mon']
   run:

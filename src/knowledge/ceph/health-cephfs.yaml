@@ -41,7 +41,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
 - id: ceph-mds-cache-oversized
   says: 'MDS_CACHE_OVERSIZED'
-  means: the MDS cache is more than half above its limit, as clients hold many files open; it may run out of memory
+  means: 'the MDS cache exceeds its limit by more than mds_health_cache_threshold allows, as clients hold many files open; the MDS may run out of memory'
   cure: Raise the memory limit in spec.metadataServer.resources of the CephFilesystem; Rook derives mds_cache_memory_limit from it. Restart clients that MDS_CLIENT_RECALL names.
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
@@ -152,7 +152,7 @@ messages:
   source: 'https://github.com/ceph/ceph/blob/main/src/messages/MMDSBeacon.h'
 - id: ceph-mds-slow-request
   says: 'MDS_SLOW_REQUEST'
-  means: 'requests of CephFS clients wait longer than 30 s: for slow OSDs, for another client, or for an MDS that hangs and no longer trims its journal'
+  means: 'requests of CephFS clients wait longer than mds_op_complaint_time: for slow OSDs, for another client, or for an MDS that hangs and no longer trims its journal'
   cure: 'Repair the OSDs of the metadata pool if MDS_SLOW_METADATA_IO is reported too; remount or evict a client that is named for late release. If neither is, restart the MDS with "ceph mds fail NAME:RANK", and the standby takes over.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client evict id=<client>', if: 'for a client that is named and cannot be remounted (it loses what it has not written)'}

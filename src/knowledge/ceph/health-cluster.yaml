@@ -124,7 +124,7 @@ messages:
   - https://github.com/ceph/ceph/blob/main/doc/cephadm/upgrade.rst
 - id: ceph-daemon-old-version
   says: 'DAEMON_OLD_VERSION'
-  means: some daemons still run an older Ceph release than the others, for more than a week
+  means: 'some daemons have run an older Ceph version than the others for longer than mon_warn_older_version_delay'
   cure: Finish the upgrade. See which Deployment still carries the old ceph-version label, and what stops the operator from updating it (HEALTH_ERR, an OSD that is not ok-to-stop, the label ceph.rook.io/do-not-reconcile).
   look: ['CephCluster spec.cephVersion.image']
   run:
@@ -205,7 +205,7 @@ messages:
   source: https://github.com/rook/rook/issues/12935
 - id: ceph-mon-clock-skew
   says: 'MON_CLOCK_SKEW'
-  means: the clock of a mon's node is more than 0.05 s away from the clock of the leading mon
+  means: 'the clock of a mon''s node differs from that of the leading mon by more than mon_clock_drift_allowed'
   cure: Synchronize the clocks of all mon nodes with the same NTP servers (chrony). If every mon but one is named, the clock of the leader is the wrong one. The warning clears by itself within five minutes.
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
@@ -214,7 +214,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-mon-disk-big
   says: 'MON_DISK_BIG'
-  means: a mon's store has grown beyond 15 GiB, mostly because PGs were not clean for a long time
+  means: 'a mon''s store has grown beyond mon_data_size_warn, usually because PGs were not clean for a long time'
   cure: Bring all PGs to active+clean, because mons keep old maps until then. Compact the stores afterwards; each mon pauses for a moment meanwhile.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mon.{mon} compact', if: 'when all PGs are active+clean, for one mon after the other'}
@@ -222,7 +222,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-mon-disk-crit
   says: 'MON_DISK_CRIT'
-  means: the file system that holds a mon's store has 5 % free space or less; the mon stops itself there
+  means: 'free space on the file system that holds a mon''s store has dropped to mon_data_avail_crit or below, where the mon shuts down'
   cure: Free space at once on the node of the named mon, or enlarge its PVC. Delete nothing below dataDirHostPath; container images, logs and core dumps are what usually fills the disk. The mon starts again when there is room.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
@@ -232,7 +232,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-mon-disk-low
   says: 'MON_DISK_LOW'
-  means: the file system that holds a mon's store (dataDirHostPath or its PVC) has 30 % free space or less
+  means: 'free space on the file system that holds a mon''s store (dataDirHostPath or its PVC) has dropped to mon_data_avail_warn or below'
   cure: Free space on the node of the named mon; container images, logs and core dumps usually fill it. If the mon's store is itself large, bring all PGs to active+clean first, because the store shrinks only then.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
@@ -334,7 +334,7 @@ messages:
   source: https://github.com/canonical/hotsos/issues/264
 - id: ceph-recent-crash
   says: 'RECENT_CRASH'
-  means: a daemon crashed within the last two weeks; the warning stays until the report is archived, even if all is well
+  means: 'a daemon crashed recently (within mgr/crash/warn_recent_interval); the warning stays until the report is archived, even if the daemon is healthy again'
   cure: 'Archive the reports with "ceph crash archive-all" if the daemon runs again and nothing repeats; that only clears the warning. Before that read the newest one: its backtrace and assert name the fault.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new'}
@@ -344,7 +344,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-recent-mgr-module-crash
   says: 'RECENT_MGR_MODULE_CRASH'
-  means: a mgr module threw an exception within the last two weeks; the warning stays until the report is archived
+  means: 'a mgr module threw an exception recently (within mgr/crash/warn_recent_interval); the warning stays until the report is archived'
   cure: Archive the reports with "ceph crash archive-all" if the module works again; that only clears the warning. Disable a module that crashes again and again in spec.mgr.modules of the CephCluster.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new'}

@@ -9,7 +9,7 @@ messages:
   source: https://github.com/rook/rook/issues/17363
 - id: ceph-block-device-stalled-read-alert
   says: 'BLOCK_DEVICE_STALLED_READ_ALERT'
-  means: a read from an OSD's main disk took more than 5 seconds within the last day; the disk may be about to fail
+  means: 'a read from an OSD''s main disk stalled recently (within bdev_stalled_read_warn_lifetime); the disk may be about to fail'
   cure: Check SMART values and the kernel log of the node for the named OSD. Replace the disk if errors grow. If it was a single peak under load, the warning goes away after a day.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
@@ -97,7 +97,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-slow-op-alert
   says: 'BLUESTORE_SLOW_OP_ALERT'
-  means: an OSD had a slow access to its disk within the last day; one is enough, and the warning stays for 24 hours
+  means: 'an OSD recently had slow accesses to its disk (bluestore_slow_ops_warn_threshold); the warning stays for bluestore_slow_ops_warn_lifetime'
   cure: Wait a day, or restart the OSD, if it was a single peak. Replace the disk if its latency in "ceph osd perf" is always above that of the others. On slow disks raise bluestore_slow_ops_warn_threshold.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if it was a single peak, and all PGs are active+clean'}
@@ -116,7 +116,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-db-device-stalled-read-alert
   says: 'DB_DEVICE_STALLED_READ_ALERT'
-  means: a read from an OSD's metadata disk (DB) took more than 5 seconds within the last day; the disk may be about to fail
+  means: 'a read from an OSD''s metadata disk (DB) stalled recently (within bdev_stalled_read_warn_lifetime); the disk may be about to fail'
   cure: Check SMART values and the kernel log of the node for the named OSD. Replace the disk if errors grow. If it was a single peak under load, the warning goes away after a day.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
@@ -147,8 +147,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-osd-backfillfull
   says: 'OSD_BACKFILLFULL'
-  means: an OSD is 90 % full, so no more data is moved to it and recovery stalls
-  cure: Add OSDs or delete data before the OSD reaches 95 %, where writes stop. If only some OSDs are so full, turn the balancer on.
+  means: 'an OSD has reached the cluster''s backfillfull_ratio, so no more data is moved to it and recovery stalls'
+  cure: 'Add OSDs or delete data before the OSD reaches full_ratio, where writes stop. If only some OSDs are this full, turn the balancer on.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', if: 'if only some OSDs are so full and the balancer is off'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}
@@ -178,7 +178,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-osd-full
   says: 'OSD_FULL'
-  means: an OSD is 95 % full, so Ceph blocks all writes to the pools that use it
+  means: 'an OSD has reached the cluster''s full_ratio, so Ceph blocks all writes to the pools that use it'
   cure: 'Enlarge the disks or PVCs of the full OSDs and restart their pods, add OSDs, or delete data. If other OSDs are far emptier, the pool has too few placement groups: raise its pg_num or switch pg_autoscale_mode on. To get that done, raise the full ratio to 0.96 at most, and set it back to 0.95 afterwards.'
   look: ['CephCluster spec.storage.fullRatio']
   run:
@@ -199,7 +199,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-osd-nearfull
   says: 'OSD_NEARFULL'
-  means: an OSD is 85 % full; at 95 % all writes stop
+  means: 'an OSD has reached the cluster''s nearfull_ratio; at full_ratio all writes stop'
   cure: Add OSDs or delete data soon. If only some OSDs are so full, turn the balancer on, and look whether the nodes hold the same capacity.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', if: 'if only some OSDs are so full and the balancer is off'}
@@ -278,7 +278,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/src/mon/PGMap.cc
 - id: ceph-osd-too-many-repairs
   says: 'OSD_TOO_MANY_REPAIRS'
-  means: an OSD had to repair more than 10 bad reads from its copies, so its disk is failing
+  means: 'an OSD had to repair more bad reads from its replicas than mon_osd_warn_num_repaired allows, so its disk may be failing'
   cure: Replace the disk of the named OSD if its SMART values or the kernel log of the node show growing errors. If the errors had another reason that is gone, clear the counter.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'if the errors grow, and the others have room for its data'}
@@ -359,7 +359,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-slow-ops
   says: 'SLOW_OPS'
-  means: requests wait longer than 30 s; a slow or dying disk, a hung OSD or the network holds them up
+  means: 'requests wait longer than osd_op_complaint_time; a slow or dying disk, a hung OSD or the network holds them up'
   cure: Restart the OSD that the message names, if it alone is named; the requests then go on. Replace its disk if that comes back. If many OSDs are named, the common peer that is not named is the slow one, or the network.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if this OSD alone is named, and the others with its data are up'}
@@ -368,7 +368,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-wal-device-stalled-read-alert
   says: 'WAL_DEVICE_STALLED_READ_ALERT'
-  means: a read from an OSD's journal disk (WAL) took more than 5 seconds within the last day; the disk may be about to fail
+  means: 'a read from an OSD''s journal disk (WAL) stalled recently (within bdev_stalled_read_warn_lifetime); the disk may be about to fail'
   cure: Check SMART values and the kernel log of the node for the named OSD. Replace the disk if errors grow. If it was a single peak under load, the warning goes away after a day.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}

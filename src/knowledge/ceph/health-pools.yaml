@@ -75,7 +75,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-pg-backfill-full
   says: 'PG_BACKFILL_FULL'
-  means: data cannot move to an OSD that is more than 90 % full, so copies stay missing or misplaced
+  means: 'data cannot move to an OSD that would exceed the cluster''s backfillfull_ratio, so replicas stay missing or misplaced'
   cure: Add OSDs or delete data; the move then goes on by itself. If space is only uneven, turn the balancer on.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', if: 'if only some OSDs are so full and the balancer is off'}
@@ -175,7 +175,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-pool-backfillfull
   says: 'POOL_BACKFILLFULL'
-  means: the OSDs that a pool uses are more than 90 % full, so its data cannot be moved or recovered there
+  means: 'an OSD that a pool uses has reached the cluster''s backfillfull_ratio, so the pool''s data cannot be moved or recovered there'
   cure: Add OSDs or delete data. If only some OSDs are so full, turn the balancer on.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', if: 'if only some OSDs are so full and the balancer is off'}
@@ -203,7 +203,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-pool-nearfull
   says: 'POOL_NEARFULL'
-  means: the OSDs that a pool uses are more than 85 % full; at 95 % writes to it stop
+  means: 'an OSD that a pool uses has reached the cluster''s nearfull_ratio; at full_ratio writes to the pool stop'
   cure: Add OSDs or delete data. If only some OSDs are so full, turn the balancer on.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', if: 'if only some OSDs are so full and the balancer is off'}

@@ -71,7 +71,7 @@ messages:
   source: https://github.com/ceph/ceph/pull/68905
 - id: ceph-cluster-respawning-see-monitor-logs-details
   says: from cluster; respawning! See cluster/monitor logs for details
-  means: 'the mons heard nothing of this MDS for 15 seconds and gave its place to another one: it was overloaded, short of memory or cut off'
+  means: 'the mons heard nothing from this MDS within mds_beacon_grace and replaced it: it was overloaded, short of memory or cut off'
   cure: Look at CPU, memory and network of the MDS at that time. Raise spec.metadataServer.resources of the CephFilesystem if it was throttled or near its limit. Repair the way to the mons if other pods of the node were cut off, too.
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:

@@ -253,7 +253,7 @@ messages:
 - id: ceph-get-health-metrics-reporting-slow-ops
   says: get_health_metrics reporting {count} slow ops
   weak: true
-  means: '{count} requests to this daemon wait for more than 30 seconds, mostly for a slow disk or for another daemon'
+  means: '{count} requests to this daemon wait longer than Ceph''s threshold for slow ops, usually for a slow disk or for another daemon'
   cure: For a mon see whether it has quorum and whether its disk is fast enough; mons want an SSD of their own. For an OSD compare its latency with the others.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
@@ -300,7 +300,7 @@ messages:
 - id: ceph-monitor-data-filesystem-reached-concerning-levels
   says: 'monitor data filesystem reached concerning levels of available storage space'
   in: [rook-ceph-mon]
-  means: the disk below dataDirHostPath, or the PVC of the mon, has 5 % free space or less, so the mon does not start
+  means: 'free space on the disk below dataDirHostPath, or on the PVC of the mon, has dropped to mon_data_avail_crit or below, so the mon does not start'
   cure: Free space on the node of this mon (container images, logs, core dumps), or enlarge its PVC. Delete nothing below dataDirHostPath. The mon then starts by itself.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}

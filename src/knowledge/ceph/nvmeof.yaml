@@ -23,7 +23,7 @@ messages:
   says: '''OSD::osd_op_tp thread {id}'' had timed out after'
   in: [rook-ceph-osd]
   weak: true
-  means: a request to the disk takes longer than 15 seconds; the disk is slow, overloaded or failing
+  means: 'a request to the disk takes longer than osd_op_thread_timeout; the disk is slow, overloaded or failing'
   cure: Compare the latency of this OSD with the others. If it alone is slow, check and replace its disk. If all are slow, lower recovery or scrubbing, or the load.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}

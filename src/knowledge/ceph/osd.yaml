@@ -248,7 +248,7 @@ messages:
 - id: ceph-full-status-failsafe-engaged-dropping-updates
   says: 'full status failsafe engaged, dropping updates'
   lasts: true
-  means: 'an OSD is 97 % full, so it throws away every write, also those of recovery'
+  means: 'an OSD has reached osd_failsafe_full_ratio, so it drops every write, including those of recovery'
   cure: 'Add OSDs, or enlarge the disk or PVC of this one and restart its pod. Do not raise the full ratios further. When it has room again, delete data or turn the balancer on.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}

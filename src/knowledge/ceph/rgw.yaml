@@ -76,7 +76,7 @@ messages:
   says: 'EntityTooLarge'
   unless: 'RequestEntityTooLarge'
   lasts: true
-  means: 'the program sends an object of more than 5 GiB in one piece, which the gateway does not take'
+  means: 'the client uploads an object larger than rgw_max_put_size in one request, which the gateway rejects'
   cure: 'Let the program upload in parts (multipart), as most S3 clients do by themselves. Only if it cannot, raise rgw_max_put_size.'
   look: ['Setting rgw_max_put_size']
   run:
@@ -197,7 +197,7 @@ messages:
 - id: ceph-initialization-timeout-failed-initialize
   says: 'Initialization timeout, failed to initialize'
   in: [rook-ceph-rgw]
-  means: 'the gateway could not read its pools within 5 minutes, mostly since PGs are inactive or the OSDs are full'
+  means: 'the gateway could not read its pools within rgw_init_timeout, usually because PGs are inactive or the OSDs are full'
   cure: Bring the PGs of the rgw pools to active+clean, and make room if OSDs are full. The gateway then starts by itself.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'debug 2026-03-01T15:29:25.669+0000 7f670b0a1700 -1 Initialization timeout, failed to initialize'
