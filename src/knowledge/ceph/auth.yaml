@@ -131,7 +131,7 @@ messages:
   look: ['CephCluster spec.security.cephx.allowedCiphers']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'while older clients need {type}, to add it to allowedCiphers'}
-  seen: 'Error EACCES: creating key with insecure key type ("aes") not allowed'
+  seen: 'Error EPERM: creating key with insecure key type ("aes") not allowed'
   source: https://github.com/ceph/ceph/blob/main/src/mon/AuthMonitor.cc
 - id: ceph-entity-exists-but-key-does-not-match
   says: 'entity {osd} exists but key does not match'

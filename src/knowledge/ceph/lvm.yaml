@@ -248,8 +248,8 @@ messages:
 - id: ceph-insufficient-suitable-allocatable-extents
   says: 'Insufficient suitable allocatable extents'
   lasts: true
-  means: 'the disk for the databases has no more room in one piece for another OSD, or is not in the volume group any more'
-  cure: 'See with vgs how much is free. Lower databaseSizeMB in spec.storage for the new OSD, or give it another metadataDevice. Volumes of OSDs that were purged still take room there: remove them only after you compared their ids with "ceph osd tree".'
+  means: 'the LVM volume group has too little usable space for the new logical volume, or its disk is no longer in the group'
+  cure: 'Check the free space with vgs. If the volume is a database (osd-db), lower databaseSizeMB in spec.storage for the new OSD, or give it another metadataDevice. Volumes of purged OSDs still take up space: remove them only after you have compared their ids with "ceph osd tree".'
   run:
   - {reads: 'vgs; lvs -o +lv_tags', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to lower databaseSizeMB or name another metadataDevice'}

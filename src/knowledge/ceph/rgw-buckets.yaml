@@ -141,7 +141,7 @@ messages:
   cure: 'List the bucket in the other zone. Delete what nobody needs there, or let the zones catch up ("radosgw-admin sync status"), and delete the bucket then.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin sync status --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'to see whether the zones have caught up'}
-  seen: 'ERROR: cannot delete bucket. objects exist in the bucket on another zone zone-b'
+  seen: 'ERROR: cannot delete bucket. objects exist in the bucket on another zone'
   source: https://github.com/ceph/ceph/blob/main/src/rgw/driver/rados/rgw_rados.cc
 - id: ceph-quota-exceeded
   says: 'QuotaExceeded'

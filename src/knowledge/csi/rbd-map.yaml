@@ -198,7 +198,7 @@ messages:
 - id: csi-unsupported-krbd-feature
   says: 'unsupported krbd Feature'
   means: the kernel of the node lacks a feature that the StorageClass asks for in imageFeatures
-  cure: 'Install a newer kernel (5.4 or later knows all features of Rook''s examples), or recreate the StorageClass with imageFeatures: layering. For volumes that exist turn the feature off with "rbd feature disable".'
+  cure: 'Install a newer kernel (5.4 or later has all features of Rook''s examples), or recreate the StorageClass with imageFeatures: layering, or with tryOtherMounters: "true" to fall back to rbd-nbd. For existing volumes, turn the feature off with "rbd feature disable".'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists'}

@@ -152,7 +152,7 @@ messages:
 - id: multus-could-not-find-requested-resource-crd-projectcalico
   says: 'could not find the requested resource ({verb} {kind}.crd.projectcalico.org)'
   lasts: true
-  means: 'the definition (CRD) of {kind} that this release of Calico needs is missing, as Helm does not upgrade CRDs'
+  means: 'the CRD {kind} that this version of Calico needs is missing'
   cure: Apply the CRDs of the release that runs, with its version in place of <version>. The pods of Calico then start by themselves.
   look: ['Object spec.containers.*.image']
   run:

@@ -170,7 +170,7 @@ messages:
 - id: rook-failed-set-login-credentials-ceph-dashboard
   says: 'failed to set login credentials for the ceph dashboard'
   weak: true
-  means: 'the mgr did not answer in time, so the dashboard does not know the password of the Secret rook-ceph-dashboard-password'
+  means: 'the command that sets the dashboard password failed or timed out, so the dashboard may not accept the password in the Secret rook-ceph-dashboard-password'
   cure: 'Storage is not touched by this. See that a mgr is active and the OSDs are up, then restart the operator, which sets the password again. If the login still fails, delete the Secret rook-ceph-dashboard-password first.'
   look: ['Pods {ns} app=rook-ceph-mgr']
   run:

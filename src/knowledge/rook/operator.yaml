@@ -397,7 +397,7 @@ messages:
   seen: 'ignoring request to shrink PVC "set1-data-0abcde" size from 100Gi to 50Gi, only expansion is allowed'
   source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/pvc.go
 - id: rook-immutable
-  says: ': {field} is immutable'
+  says: '.ceph.rook.io "{name}" is invalid: {...}: {field} is immutable'
   unless: 'field is immutable'
   lasts: true
   means: '{field} of a Rook object was changed, and it is fixed once the object exists'

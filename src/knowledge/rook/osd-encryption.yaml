@@ -194,7 +194,7 @@ messages:
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'Device /var/lib/ceph/osd/ceph-1/block-tmp is not a valid LUKS device.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/open-encrypted-block.sh
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/spec.go
 - id: rook-skipping-device-because-contains-filesystem-crypto
   says: 'skipping device "{device}" because it contains a filesystem "crypto_LUKS"'
   if: ['CephCluster spec.cleanupPolicy.wipeDevicesFromOtherClusters = true']

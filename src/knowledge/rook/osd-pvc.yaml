@@ -11,7 +11,18 @@ messages:
   source: https://github.com/rook/rook/commit/6f5cc9b01
 - id: rook-ceph-username-required-osd
   says: ceph-username is required for osd
-  releases: rook <1.14.3
+  releases: rook <1.13.9
+  lasts: true
+  means: this release of Rook starts OSDs of the old LVM kind on PVCs with a wrong command, so that expanding them fails
+  cure: 'Upgrade Rook to 1.13.9, 1.14.3 or later, which leave out that step. The data is whole: do not purge the OSD.'
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.9', if: 'on Rook 1.13 before 1.13.9, without Helm'}
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.3', if: 'on Rook 1.14, without Helm'}
+  seen: 'rook error: ceph-username is required for osd'
+  source: https://github.com/rook/rook/pull/14100
+- id: rook-ceph-username-required-osd-in-1-14
+  says: ceph-username is required for osd
+  releases: rook >=1.14.0, rook <1.14.3
   lasts: true
   means: this release of Rook starts OSDs of the old LVM kind on PVCs with a wrong command, so that expanding them fails
   cure: 'Upgrade Rook to 1.13.9, 1.14.3 or later, which leave out that step. The data is whole: do not purge the OSD.'

@@ -317,8 +317,8 @@ messages:
   says: 'unable to parse addrs in'
   in: [rook-ceph]
   lasts: true
-  means: 'the list of mon addresses that this program got cannot be read: it was written by hand with a mistake, or the Ceph image is too old for addresses in brackets'
-  cure: 'Take mon_host out of the ConfigMap rook-config-override and of spec.cephConfig, since Rook writes it itself. If it stands in neither, set spec.cephVersion.image to a Ceph release that this Rook release supports.'
+  means: 'the list of mon addresses that this program got (mon_host) is malformed, or has a name that does not resolve'
+  cure: 'Remove mon_host from the ConfigMap rook-config-override and from spec.cephConfig, since Rook sets it itself. If it is in neither, check the addresses that the message quotes, and that any names among them resolve in the pod.'
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if mon_host stands in rook-config-override'}
@@ -360,7 +360,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'if no daemon runs a release before {min}, with {min} or later'}
   seen: 'failed the ceph version check: the version does not meet the minimum version "19.2.0-0 squid"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/version/version.go
+  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
 - id: rook-waiting-ceph-monitors-upgrade-finish
   says: 'waiting for ceph monitors upgrade to finish.'
   if: ['Ceph health.checks.MON_DOWN']
