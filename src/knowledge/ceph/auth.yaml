@@ -8,7 +8,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mon auth_allow_insecure_global_id_reclaim true', if: 'until the client is upgraded (it lowers security)'}
   seen: 'cephx server client.csi-rbd-node:  attempt to reclaim global_id 44152 without presenting ticket'
-  source: https://github.com/ceph/ceph/blob/main/src/auth/cephx/CephxServiceHandler.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/auth/cephx/CephxServiceHandler.cc
 - id: ceph-auth-error-parsing-file-cannot-parse-buffer
   says: 'auth: error parsing file {file}: cannot parse buffer'
   lasts: true
@@ -35,7 +35,7 @@ messages:
   means: 'the rights in the command were torn apart at their spaces'
   cure: 'Put each right in quotes, as in `mon ''allow r'' osd ''allow rw pool=NAME''`.'
   seen: 'Error EINVAL: bad capabilities request; odd number of arguments'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/AuthMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-candidate-missing-info-key
   says: 'candidate had a missing info key'
   lasts: true
@@ -44,7 +44,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'with the PG at the beginning of the line, once no failing disk holds it'}
   seen: '2.1a shard 3 soid 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:head : candidate had a missing info key'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/scrubber/scrub_backend.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/scrubber/scrub_backend.cc
 - id: ceph-cephx-server-could-not-find-entity-name
   says: 'cephx server {entity}: {...}couldn''t find entity name'
   in: [rook-ceph-mon]
@@ -54,7 +54,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if {entity} is a user of Rook'}
   seen: 'cephx server client.app: couldn''t find entity name: client.app'
-  source: https://github.com/ceph/ceph/blob/main/src/auth/cephx/CephxServiceHandler.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/auth/cephx/CephxServiceHandler.cc
 - id: ceph-cephx-server-mon-unexpected-key-req
   says: 'cephx server mon.: {...}unexpected key: req.key='
   in: [rook-ceph-mon]
@@ -65,7 +65,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mon-{mon} --replicas=0', if: 'if the other mons have quorum'}
   seen: 'cephx server mon.:  unexpected key: req.key=5d1c2b3a expected_key=77ab01cd'
-  source: https://github.com/ceph/ceph/blob/main/src/auth/cephx/CephxServiceHandler.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/auth/cephx/CephxServiceHandler.cc
 - id: ceph-could-not-decrypt-ticket
   says:
   - 'could not decrypt ticket'
@@ -84,9 +84,9 @@ messages:
   - 'cephx: verify_reply couldn''t decrypt with error: error decoding block for decryption'
   - 'osd.3 0 unable to obtain rotating service keys; retrying'
   source:
-  - 'https://github.com/ceph/ceph/blob/main/src/auth/cephx/CephxProtocol.cc'
-  - 'https://github.com/ceph/ceph/blob/main/src/auth/cephx/CephxProtocol.cc'
-  - https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  - 'https://github.com/ceph/ceph/blob/v20.2.4/src/auth/cephx/CephxProtocol.cc'
+  - 'https://github.com/ceph/ceph/blob/v20.2.4/src/auth/cephx/CephxProtocol.cc'
+  - https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-could-not-decrypt-ticket-info
   says: 'could not decrypt ticket info'
   weak: true
@@ -97,7 +97,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the clocks agree'}
   - {reads: 'chronyc tracking', on: '{node}'}
   seen: 'cephx: verify_authorizer could not decrypt ticket info: error: bad magic in decode_decrypt, 7532150102812385716 != 18374858748799134293'
-  source: https://github.com/ceph/ceph/blob/main/src/auth/cephx/CephxProtocol.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/auth/cephx/CephxProtocol.cc
 - id: ceph-could-not-get-service-secret
   says: 'could not get service secret for service {service}'
   in: ['rook-ceph']
@@ -110,7 +110,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the clocks agree'}
   - {reads: 'chronyc tracking', on: '{node}'}
   seen: 'cephx: verify_authorizer could not get service secret for service osd secret_id=768'
-  source: 'https://github.com/ceph/ceph/blob/main/src/auth/cephx/CephxProtocol.cc'
+  source: 'https://github.com/ceph/ceph/blob/v20.2.4/src/auth/cephx/CephxProtocol.cc'
 - id: ceph-could-not-get-service-secret-id
   says: 'could not get service secret for service {service} secret_id={id}'
   in: [rook-ceph]
@@ -122,7 +122,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the clocks agree'}
   - {reads: 'chronyc tracking', on: '{node}'}
   seen: 'cephx: verify_authorizer could not get service secret for service osd secret_id=768'
-  source: https://github.com/ceph/ceph/blob/main/src/auth/cephx/CephxProtocol.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/auth/cephx/CephxProtocol.cc
 - id: ceph-creating-key-insecure-type-not-allowed
   says: 'creating key with insecure key type ("{type}") not allowed'
   lasts: true
@@ -132,7 +132,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'while older clients need {type}, to add it to allowedCiphers'}
   seen: 'Error EPERM: creating key with insecure key type ("aes") not allowed'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/AuthMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-entity-exists-but-key-does-not-match
   says: 'entity {osd} exists but key does not match'
   means: the number {osd} is free again, but the key of the OSD that had it before is still registered, so no new OSD can take it
@@ -180,7 +180,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the operator has written the keyring'}
   seen: 'monclient(hunting): handle_auth_bad_method server allowed_methods [2] but i only support [1]'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/MonClient.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonClient.cc
 - id: ceph-handle-auth-bad-method-server-allowed-methods-in-osd
   says: handle_auth_bad_method server allowed_methods [2] {...} support [2]
   in: [rook-ceph-osd]
@@ -211,14 +211,14 @@ messages:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in spec.cephConfig, or to name both types in allowedCiphers'}
   seen: 'init: invalid cipher: true'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/common/options/mon.yaml.in
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/options/mon.yaml.in
 - id: ceph-invalid-key-type
   says: 'invalid key type: {type}'
   lasts: true
   means: '{type} is no key type of Ceph'
   cure: 'Use aes or aes256k. CSI needs aes as long as a node has a kernel older than 7.0.'
   seen: 'Error EINVAL: invalid key type: aes256'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/AuthMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-mon-caps-null
   says: 'mon caps null for {entity}'
   in: [rook-ceph-mon]
@@ -230,7 +230,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps {entity} mon ''profile rbd'' osd ''<caps>''', if: 'with all its other caps, unless a CephClient owns it'}
   - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'if a CephClient owns it'}
   seen: 'cephx server client.app: mon caps null for client.app'
-  source: https://github.com/ceph/ceph/blob/main/src/auth/cephx/CephxServiceHandler.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/auth/cephx/CephxServiceHandler.cc
 - id: ceph-monclient-hunting-authenticate-timed-out
   says:
   - 'monclient(hunting): authenticate timed out'
@@ -244,7 +244,7 @@ messages:
   seen:
   - 'monclient(hunting): authenticate timed out after 300'
   - '[errno 110] RADOS timed out (error connecting to the cluster)'
-  source: 'https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-common-issues.md'
+  source: 'https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md'
 - id: ceph-monclient-hunting-authenticate-timed-out-after
   says: 'monclient(hunting): authenticate timed out after'
   means: the program reaches no mon that has a quorum; in spite of the wording it is no matter of keys
@@ -253,7 +253,7 @@ messages:
   run:
   - {changes: 'firewall-cmd --add-service=ceph-mon && firewall-cmd --permanent --add-service=ceph-mon', on: 'each node with a mon', if: 'if firewalld closes the ports'}
   seen: 'monclient(hunting): authenticate timed out after 300'
-  source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-monclient-keyring-not-found
   says: 'monclient: keyring not found'
   means: the program has no keyring that it can use; the line above tells whether the file is missing or its key cannot be read
@@ -268,7 +268,7 @@ messages:
   means: 'keys of the new kind AES256KRB5 are wanted, and not all mons run a release yet that knows them'
   cure: 'Finish the upgrade of all mons first. Change the kind of the keys only after all daemons and clients are upgraded, too, or they are locked out.'
   seen: 'Error ENOTSUP: all monitors must support FEATURE_CEPHX_AUTH_AES256K to use AES256KRB5 keys'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/AuthMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-no-keyring-found-disabling-cephx
   says: 'no keyring found at {path} disabling cephx'
   means: the keyring file is missing in the pod, so Ceph will refuse the program
@@ -310,7 +310,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph auth import -i - < <file>', if: 'if Ceph has no entry for it, with the keyring and its caps in a file'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'then'}
   seen: ' ** ERROR: osd init failed: (1) Operation not permitted'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_osd.cc
 - id: ceph-osd-mon-cmd-maybe-create-fail-access
   says: 'osd.{id} {epoch} mon_cmd_maybe_osd_create fail: {...}access denied'
   lasts: true
@@ -327,7 +327,7 @@ messages:
   means: 'the letters of the right stand in the wrong order'
   cure: 'Write rwps, not rwsp: p allows layouts and quotas, s snapshots.'
   seen: 'Error EINVAL: Permission flags (except ''rw'') must be specified in alphabetical order.'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/AuthMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-possible-clock-skew-rotating-keys-expired-way
   says: 'possible clock skew, rotating keys expired way too early'
   lasts: true
@@ -344,7 +344,7 @@ messages:
   means: '{daemon} does not answer commands: it is down, or the key that was used may not talk to it'
   cure: 'For an OSD bring it up first. For mon or mgr use the admin key of this cluster, as the toolbox does; a key of CSI or of an external cluster has not the rights.'
   seen: 'Error ENXIO: problem getting command descriptions from osd.3'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph.in
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph.in
 - id: ceph-rados-i-o-error-connecting-cluster
   says: 'RADOS I/O error (error connecting to the cluster)'
   means: the keyring file is there, but its key cannot be read, mostly because it was cut off or mistyped when it was copied
@@ -364,7 +364,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'with the present key from the external cluster'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
   seen: '[errno 13] RADOS permission denied (error connecting to the cluster)'
-  source: 'https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md'
+  source: 'https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md'
 - id: ceph-rados-permission-denied-error-connecting-cluster
   says: 'RADOS permission denied (error connecting to the cluster)'
   means: the mons refuse the key; it is wrong or missing, or its type is no longer allowed
@@ -376,7 +376,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyType":null}}}}}''', if: 'when it does'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'otherwise'}
   seen: '[errno 13] RADOS permission denied (error connecting to the cluster)'
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: ceph-refusing-create-key-type
   says: 'refusing to create key with type ({type})'
   lasts: true
@@ -386,7 +386,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'while old clients need {type}, to add it to spec.security.cephx.allowedCiphers'}
   seen: 'Error EPERM: refusing to create key with type (aes) that cannot be used for auth (auth_allowed_ciphers)'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/AuthMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-unable-load-initial-keyring
   says: 'unable to load initial keyring {path}'
   in: [rook-ceph-mon]
@@ -396,7 +396,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-mon,mon={mon}', if: 'when the operator has written the Secret'}
   seen: 'mon.a@-1(probing) e1 unable to load initial keyring /etc/ceph/keyring-store/keyring'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/Monitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Monitor.cc
 - id: ceph-unable-obtain-rotating-service-keys
   says: 'unable to obtain rotating service keys'
   means: the daemon gets no valid session keys from the mons; its clock is wrong, or the mons have no quorum
@@ -406,7 +406,7 @@ messages:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {reads: 'chronyc tracking', on: '{node}'}
   seen: 'osd.3 0 unable to obtain rotating service keys; retrying'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-verify-reply-could-not-decrypt-error
   says: 'verify_reply couldn''t decrypt with error'
   lasts: true
@@ -417,7 +417,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the clocks agree'}
   - {reads: 'chronyc tracking', on: '{node}'}
   seen: 'cephx: verify_reply couldn''t decrypt with error: error decoding block for decryption'
-  source: https://github.com/ceph/ceph/blob/main/src/auth/cephx/CephxProtocol.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/auth/cephx/CephxProtocol.cc
 - id: ceph-wait-auth-rotating-timed-out-maybe-i
   says: 'wait_auth_rotating timed out -- maybe I have a clock skew'
   lasts: true

@@ -47,7 +47,7 @@ messages:
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'if the disk is failing'}
   seen: bdev(0x5583eac42000 /var/lib/ceph/osd/ceph-3/block) _aio_thread got r=-5 ((5) Input/output error)
-  source: https://github.com/ceph/ceph/blob/main/src/blk/kernel/KernelDevice.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/blk/kernel/KernelDevice.cc
 - id: ceph-aio-thread-got-r-61
   says: '_aio_thread got r=-61 ('
   in: [rook-ceph-osd]
@@ -92,7 +92,7 @@ messages:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE; lvs', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when that disk is back'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-1) _minimal_open_bluefs /var/lib/ceph/osd/ceph-1/block.wal symlink exists but target unusable: (2) No such file or directory'
-  source: https://github.com/ceph/ceph/blob/main/src/os/bluestore/BlueStore.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-blue-store-blob-copy-extents-over-empty
   says: 'BlueStore::Blob::copy_extents_over_empty'
   in: ['rook-ceph-osd']
@@ -128,7 +128,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm osd bluestore_allocation_from_file'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm global bluestore_allocation_from_file'}
   seen: '_init_alloc::NCB::cct->_conf->bluestore_allocation_from_file is set to FALSE with an active NULL-FM'
-  source: https://github.com/ceph/ceph/blob/main/src/os/bluestore/BlueStore.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-bluestore-cache-kv-ratio-must-1-0
   says: 'bluestore_cache_kv_ratio ({ratio}){...}; must be <= 1.0'
   lasts: true
@@ -169,7 +169,7 @@ messages:
   - {reads: 'ceph-bluestore-tool show-label --dev /dev/<disk>', on: '{node}', if: 'where the tool is installed, for each disk'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the link points to the right one'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-1) _minimal_open_bluefs check block device(/var/lib/ceph/osd/ceph-1/block.db) label returned: (22) Invalid argument'
-  source: https://github.com/ceph/ceph/blob/main/doc/man/8/ceph-bluestore-tool.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/man/8/ceph-bluestore-tool.rst
 - id: ceph-correct-but-osd-uuid-need
   says: 'correct, but osd_uuid={found} need={wanted}'
   in: [rook-ceph-osd]
@@ -187,7 +187,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is cleaned'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-2/) mkfs on-disk fsid 447c4553-d301-457a-b48d-69c1a6afe74a != provided 8c3272ec-5983-4709-bcc7-69b83fa1bbc0'
-  source: https://github.com/ceph/ceph/blob/main/src/os/bluestore/BlueStore.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-does-not-match-our-fsid
   says: 'does not match our fsid'
   in: [rook-ceph-osd]
@@ -197,7 +197,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-3/block) _check_or_set_bdev_label bdev /var/lib/ceph/osd/ceph-3/block fsid 1ea4333d-f1c4-4e2f-8c25-7461efaaa4b0 does not match our fsid 77ab01cd-5d1c-4e2f-8c25-2b3a746148ee'
-  source: https://github.com/ceph/ceph/blob/main/src/os/bluestore/BlueStore.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-enospc-bluestore-misconfigured-cluster
   says: 'ENOSPC from bluestore, misconfigured cluster'
   in: [rook-ceph-osd]
@@ -207,7 +207,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-3) ENOSPC from bluestore, misconfigured cluster'
-  source: https://github.com/ceph/ceph/blob/main/src/os/bluestore/BlueStore.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-expected-bluestore-but-type
   says: 'expected bluestore, but type is {type}'
   in: [rook-ceph-osd]
@@ -223,7 +223,7 @@ messages:
   means: 'BlueStore finds no more room for new data: the disk of the OSD is full, or what is free lies in pieces that are too small'
   cure: 'Look at "available" in the line. If it is small, add OSDs or delete data that nobody needs, and never let OSDs pass 95 percent. If there is much room, replace this OSD by a new one as soon as all PGs are clean, since its space is fragmented.'
   seen: 'bluestore(/var/lib/ceph/osd/ceph-4) _do_alloc_write failed to allocate 0x10000 allocated 0x 0 min_alloc_size 0x1000 available 0x 7000'
-  source: https://github.com/ceph/ceph/blob/main/src/os/bluestore/BlueStore.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-filestore-deprecated-no-longer-supported
   says: 'FileStore has been deprecated and is no longer supported'
   releases: 'ceph >=18.0.0'
@@ -247,7 +247,7 @@ messages:
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'before the disk is replaced'}
   seen: 'bdev(0x5583eac42000 /var/lib/ceph/osd/ceph-3/block) flush fdatasync got: (5) Input/output error'
-  source: https://github.com/ceph/ceph/blob/main/src/blk/kernel/KernelDevice.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/blk/kernel/KernelDevice.cc
 - id: ceph-fsck-found-errors
   says: 'fsck found {count} errors'
   in: [rook-ceph-osd]
@@ -285,7 +285,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"osd.<id>":{"bluestore_min_alloc_size":"<bytes>"}}}}''', if: 'with the size of its blocks, only while this OSD is made'}
   - {reads: 'lsblk -o NAME,SIZE,PHY-SEC,LOG-SEC', on: '{node}'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-2/) mkfs min_alloc_size 0x1000 is less or not aligned with block_size: 0x4000'
-  source: https://github.com/ceph/ceph/blob/main/src/os/bluestore/BlueStore.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-min-alloc-size-0x-not-power-2
   says: 'min_alloc_size 0x{size} is not power of 2 aligned'
   lasts: true
@@ -309,7 +309,7 @@ messages:
   - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'with the plugin rook-ceph, before the reshard'}
   - {disrupts: 'kubectl rook-ceph -n {ns} maintenance stop rook-ceph-osd-{osd}', if: 'when it has ended'}
   seen: 'rocksdb: do_open missing column families: [resharding_lock]'
-  source: https://github.com/ceph/ceph/blob/main/doc/man/8/ceph-bluestore-tool.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/man/8/ceph-bluestore-tool.rst
 - id: ceph-ncb-failed-recovery
   says: 'NCB::Failed Recovery'
   in: [rook-ceph-osd]
@@ -320,7 +320,7 @@ messages:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'before the disk is replaced'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-7) _init_alloc::NCB::Failed Recovery'
-  source: https://github.com/ceph/ceph/blob/main/src/os/bluestore/BlueStore.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-ncb-restore-allocator-run-full-recovery-onodes
   says: 'NCB::restore_allocator() failed! Run Full Recovery from ONodes'
   in: [rook-ceph-osd]
@@ -331,7 +331,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the startup probe kills it, to raise probe.failureThreshold there (all OSDs restart)'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-3) _init_alloc::NCB::restore_allocator() failed! Run Full Recovery from ONodes (might take a while) ...'
-  source: https://github.com/ceph/ceph/blob/main/src/os/bluestore/BlueStore.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-no-valid-bdev-label-found
   says: 'No valid bdev label found'
   in: [rook-ceph-osd]
@@ -342,7 +342,7 @@ messages:
   - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'if nobody cleared the disk, to stop the OSD for the repair (plugin rook-ceph)'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'if it was cleared, before it is replaced'}
   seen: 'debug 2025-03-01T08:00:00.000+0000 7f1c2d3e4f00 -1 No valid bdev label found'
-  source: https://github.com/ceph/ceph/blob/main/src/os/bluestore/BlueStore.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-no-valid-bdev-label-found-in-osd-0
   says: 'No valid bdev label found'
   in: [rook-ceph-osd-0, rook-ceph-osd-1, rook-ceph-osd-2, rook-ceph-osd-3, rook-ceph-osd-4, rook-ceph-osd-5, rook-ceph-osd-6, rook-ceph-osd-7, rook-ceph-osd-8, rook-ceph-osd-9]
@@ -381,7 +381,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} scale deployment <other> --replicas=0', if: 'if a second Deployment claims the disk'}
   - {reads: 'lsblk -o NAME,SIZE,TYPE,MOUNTPOINT', on: '{node}'}
   seen: 'bdev(0x55bafd244380 /var/lib/ceph/osd/ceph-0/block) open open got: (16) Device or resource busy'
-  source: https://github.com/ceph/ceph/blob/main/src/blk/kernel/KernelDevice.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/blk/kernel/KernelDevice.cc
 - id: ceph-open-got-2-no-such-file-directory
   says: 'open open got: (2) No such file or directory'
   in: [rook-ceph-osd]
@@ -392,7 +392,7 @@ messages:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the disk is there'}
   seen: 'bdev(0x55bafd244380 /var/lib/ceph/osd/ceph-0/block) open open got: (2) No such file or directory'
-  source: https://github.com/ceph/ceph/blob/main/src/blk/kernel/KernelDevice.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/blk/kernel/KernelDevice.cc
 - id: ceph-open-got-22-invalid-argument
   says: 'open open got: (22) Invalid argument'
   in: [rook-ceph-osd]
@@ -402,7 +402,7 @@ messages:
   run:
   - {reads: 'lsblk', on: '{node}'}
   seen: 'bdev(0x55bafd244380 /var/lib/ceph/osd/ceph-0/block) open open got: (22) Invalid argument'
-  source: https://github.com/ceph/ceph/blob/main/src/blk/kernel/KernelDevice.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/blk/kernel/KernelDevice.cc
 - id: ceph-open-got-24-too-many-files
   says:
   - 'open open got: (24) Too many open files'
@@ -432,7 +432,7 @@ messages:
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'before the disk is replaced'}
   seen: 'bdev(0x55bafd244380 /var/lib/ceph/osd/ceph-0/block) open open got: (5) Input/output error'
-  source: https://github.com/ceph/ceph/blob/main/src/blk/kernel/KernelDevice.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/blk/kernel/KernelDevice.cc
 - id: ceph-open-got-6-no-such-device-address
   says: 'open open got: (6) No such device or address'
   in: [rook-ceph-osd]
@@ -443,7 +443,7 @@ messages:
   - {reads: 'dmesg -T | grep -iE "nvme|ata|i/o error|offline"', on: '{node}'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the disk does not come back by itself, before the reboot'}
   seen: 'bdev(0x55bafd244380 /var/lib/ceph/osd/ceph-0/block) open open got: (6) No such device or address'
-  source: https://github.com/ceph/ceph/blob/main/src/blk/kernel/KernelDevice.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/blk/kernel/KernelDevice.cc
 - id: ceph-open-stat-got-1-operation-not-permitted
   says: 'open stat got: (1) Operation not permitted'
   in: [rook-ceph-osd]
@@ -511,7 +511,7 @@ messages:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
   seen: 'bdev(0x55f3 /var/lib/ceph/osd/ceph-3/block) read stalled read  0x1d2f3000~1000 (buffered) since 5213.1s, timeout is 5s'
-  source: https://github.com/ceph/ceph/blob/main/src/blk/kernel/KernelDevice.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/blk/kernel/KernelDevice.cc
 - id: ceph-unexpected-aio-return-value-does-not-match
   says: 'unexpected aio return value: does not match length'
   in: [rook-ceph-osd]
@@ -522,7 +522,7 @@ messages:
   - {reads: 'lsblk -b -o NAME,SIZE,SERIAL', on: '{node}'}
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   seen: 'src/blk/kernel/KernelDevice.cc: 737: ceph_abort_msg("unexpected aio return value: does not match length")'
-  source: https://github.com/ceph/ceph/blob/main/src/blk/kernel/KernelDevice.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/blk/kernel/KernelDevice.cc
 - id: ceph-unexpected-error-may-suggest
   says: Unexpected IO error. This may suggest
   lasts: true
@@ -534,4 +534,4 @@ messages:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the way to the disk is repaired'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'before the disk is replaced'}
   seen: ceph_abort_msg("Unexpected IO error. This may suggest a hardware issue. Please check your kernel log!")
-  source: https://github.com/ceph/ceph/blob/main/src/blk/kernel/KernelDevice.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/blk/kernel/KernelDevice.cc

@@ -28,7 +28,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the filesystem is needed, to take the disk out of spec.storage'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
   seen: 'RuntimeError: Device /dev/sdb has a filesystem.'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/util/arg_validators.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/arg_validators.py
 - id: ceph-does-not-all-bluestore-data-needed-valid
   says: 'does not have all BlueStore data needed to be a valid OSD'
   in: [rook-ceph-osd]
@@ -75,7 +75,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {id}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when osd.{id} is marked as destroyed'}
   seen: 'RuntimeError: The osd ID 4 is already in use or does not exist.'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/util/prepare.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/prepare.py
 - id: ceph-sizes-must-larger-than-2gb-detected
   says: '{kind} sizes must be larger than 2GB, detected:'
   lasts: true
@@ -85,7 +85,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'RuntimeError: block.db sizes must be larger than 2GB, detected: 1.00 GB'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/util/prepare.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/prepare.py
 - id: ceph-skipping-device-being-replaced
   says: 'skipping device "{device}": [{...}"Is being replaced"'
   in: [rook-ceph-osd-prepare]
@@ -116,7 +116,7 @@ messages:
   - {reads: 'lsblk -o NAME,SIZE,FSTYPE,MOUNTPOINT', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk can be read'}
   seen: 'skipping device "sdb": ["Failed to determine if device is BlueStore"].'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/util/device.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/device.py
 - id: ceph-skipping-device-filesystem
   says: 'skipping device "{device}": [{...}"Has a FileSystem"'
   in: [rook-ceph-osd-prepare]
@@ -145,7 +145,7 @@ messages:
   means: 'this partition lies on a disk whose whole is used by an OSD already; it is mostly none that anybody made, but data that looks like a partition table'
   cure: 'Nothing is to be done: the disk is in use, and ceph-volume rightly leaves the partition alone. Do not delete or format the partition.'
   seen: 'skipping device "sdb2": ["Parent has BlueStore device label"].'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/util/device.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/device.py
 - id: ceph-skipping-device-partitions
   says: 'skipping device "{device}": [{...}"Has partitions"'
   in: [rook-ceph-osd-prepare]
@@ -167,7 +167,7 @@ messages:
   - {reads: 'dmesg -T | tail -50', on: '{node}'}
   - {changes: 'blockdev --setrw /dev/<disk>', on: '{node}', if: 'if the disk itself is well'}
   seen: 'skipping device "sdb": ["read-only"].'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/util/device.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/device.py
 - id: ceph-source-contains-parsing-errors
   says: 'Source contains parsing errors:'
   in: [rook-ceph-osd]
@@ -189,7 +189,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {reads: 'vgs', on: '{node}'}
   seen: 'ceph_volume.exceptions.SizeAllocationError: Unable to allocate size (100.00 GB), not enough free space (55.00 GB)'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/exceptions.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/exceptions.py
 - id: ceph-unable-load-expected-ceph-config
   says: 'Unable to load expected Ceph config at: {file}'
   in: [rook-ceph-osd]

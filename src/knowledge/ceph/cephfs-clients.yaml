@@ -19,7 +19,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {fs} client.<user> / rw', if: 'if the user is to have this filesystem too, and no CephClient owns it'}
   seen: 'mds.0 rejected us (client doesn''t have caps for FS "myfs")'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mds/Server.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Server.cc
 - id: ceph-client-session-non-allowable-root-denied
   says: 'client session with non-allowable root ''{root}'' denied'
   lasts: true
@@ -29,7 +29,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user> | grep caps', if: 'to see the path that it may mount'}
   - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'for a CephClient, to widen spec.caps.mds'}
   seen: 'log_channel(cluster) log [WRN] : client session with non-allowable root ''/data'' denied (client.4152 10.0.0.7:0/123)'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/Server.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Server.cc
 - id: ceph-client-subscribed-legacy-filesystem-but-none
   says: 'Client subscribed for legacy filesystem but none is configured'
   in: [rook-ceph-mon]
@@ -39,7 +39,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set-default {filesystem}', if: 'to make one the default'}
   seen: 'Client subscribed for legacy filesystem but none is configured'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/MDSMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MDSMonitor.cc
 - id: ceph-client-subscribed-non-existent-namespace
   says: 'Client subscribed to non-existent namespace ''{id}'''
   in: [rook-ceph-mon]
@@ -50,7 +50,7 @@ messages:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for each pod that uses its volumes'}
   - {disrupts: 'kubectl drain <node> --ignore-daemonsets --delete-emptydir-data', if: 'if the mount hangs on, before the reboot of that node'}
   seen: 'Client subscribed to non-existent namespace ''2'''
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/MDSMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MDSMonitor.cc
 - id: ceph-corrupt-sessionmap
   says: 'corrupt sessionmap'
   lasts: true
@@ -62,7 +62,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'then'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} joinable true', if: 'then'}
   seen: 'log_channel(cluster) log [ERR] : corrupt sessionmap values: End of buffer [buffer:2]'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/disaster-recovery-experts.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/disaster-recovery-experts.rst
 - id: ceph-currently-failed-rdlock-waiting
   says: 'currently failed to rdlock, waiting'
   weak: true
@@ -71,7 +71,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client ls id=<client>', if: 'to find node and volume of a client that is named'}
   seen: 'log_channel(cluster) log [WRN] : slow request 33.1 seconds old, received at 2025-03-01T08:00:00.000000+0000: client_request(client.5417:88 getattr pAsLsXsFs #0x10000000b1c) currently failed to rdlock, waiting'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/Locker.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Locker.cc
 - id: ceph-currently-failed-wrlock-waiting
   says: 'currently failed to wrlock, waiting'
   weak: true
@@ -80,7 +80,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 dump_blocked_ops'}
   seen: 'log_channel(cluster) log [WRN] : slow request 33.1 seconds old, received at 2025-03-01T08:00:00.000000+0000: client_request(client.5417:88 getattr pAsLsXsFs #0x10000000b1c) currently failed to wrlock, waiting'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/Locker.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Locker.cc
 - id: ceph-currently-failed-xlock-waiting
   says: 'currently failed to xlock, waiting'
   weak: true
@@ -90,7 +90,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client ls id=<client>', if: 'to find node and volume of a client that is named'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'if the MDS itself hangs, with the affected rank'}
   seen: 'log_channel(cluster) log [WRN] : slow request 33.1 seconds old, received at 2025-03-01T08:00:00.000000+0000: client_request(client.5417:88 getattr pAsLsXsFs #0x10000000b1c) currently failed to xlock, waiting'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/Locker.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Locker.cc
 - id: ceph-denied-reconnect-attempt-mds
   says: 'denied reconnect attempt (mds is {state}) from {client}'
   weak: true
@@ -99,7 +99,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for each pod that uses CephFS on the node of that address'}
   seen: 'log_channel(cluster) log [INF] : denied reconnect attempt (mds is up:active) from client.4152 10.0.0.7:0/123 after 92.1 (allowed interval 45)'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/Server.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Server.cc
 - id: ceph-dropping-message-not-allowed-fs-name
   says: 'dropping message not allowed for this fs_name'
   in: [rook-ceph-mds]
@@ -110,7 +110,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {filesystem} client.<user> / rw', if: 'if the user is to have this filesystem too, and no CephClient owns it'}
   seen: 'mds.0.server  dropping message not allowed for this fs_name: client_session(request_open)'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mds/Server.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Server.cc
 - id: ceph-error-reading-sessionmap
   says: 'error reading sessionmap'
   in: [rook-ceph-mds]
@@ -134,7 +134,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'when its node is back, for each pod there that uses CephFS'}
   seen: 'log_channel(cluster) log [WRN] : evicting unresponsive client node-3 (44152), after 302.173 seconds'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/eviction.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/eviction.rst
 - id: ceph-failed-ceph-assert-p-first-start-len
   says: 'FAILED ceph_assert(p->first > start+len)'
   in: [rook-ceph-mds]
@@ -155,7 +155,7 @@ messages:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {reads: 'chronyc tracking', on: '{node}'}
   seen: 'mds.myfs-a ERROR: failed to refresh rotating keys, maximum retry time reached.'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDSDaemon.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDSDaemon.cc
 - id: ceph-lacks-required-features
   says: 'lacks required features'
   in: [rook-ceph-mds]
@@ -165,7 +165,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs required_client_features {filesystem} rm <feature>', if: 'if the kernel cannot be upgraded'}
   seen: 'log_channel(cluster) log [WRN] : client session (client.4152 10.0.0.7:0/123) lacks required features {0x8000}; client supports {0x7bff}'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/administration.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/administration.rst
 - id: ceph-mds-internal-heartbeat-not-healthy
   says: 'MDS internal heartbeat is not healthy'
   in: [rook-ceph-mds]
@@ -189,7 +189,7 @@ messages:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'when the node is healthy again, for each pod on it that uses CephFS'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if they do not end, before the reboot'}
   seen: 'ceph: mds0 session blocklisted'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/eviction.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/eviction.rst
 - id: ceph-metadata-threshold-blocklisting
   says: 'metadata threshold - blocklisting'
   in: [rook-ceph-mds]
@@ -200,7 +200,7 @@ messages:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for each pod that uses CephFS on the node of that client'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_session_metadata_threshold 33554432', if: 'if healthy clients are hit, for twice the default'}
   seen: 'mds.0.sessionmap save: session (client.1848105) exceeds sesion metadata threshold - blocklisting'
-  source: https://github.com/ceph/ceph/blob/main/doc/releases/reef.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/reef.rst
 - id: ceph-metric-aggregator-remove-metrics-rank
   says: 'MetricAggregator::remove_metrics_for_rank'
   in: [rook-ceph-mds]
@@ -218,7 +218,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs required_client_features {filesystem} rm <feature>', if: 'if the client cannot be upgraded'}
   seen: 'log_channel(cluster) log [WRN] : evicting session client.5417 10.4.0.7:0/17, missing required features ''0x0000000000001000'''
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/administration.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/administration.rst
 - id: ceph-new-sessions-not-permitted-enable-again-via
   says: 'new sessions are not permitted, enable again via'
   lasts: true
@@ -227,7 +227,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} refuse_client_session false', if: 'if the repair is over'}
   seen: 'new sessions are not permitted, enable again via`ceph fs set <fs_name> refuse_client_session false`'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mds/Server.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Server.cc
 - id: ceph-not-responded-cap-revoke-mds-over
   says: 'has not responded to cap revoke by MDS for over'
   means: 'a client did not give back its rights on a file in time, and mds_cap_revoke_eviction_timeout tells the MDS to throw such clients out'
@@ -237,7 +237,7 @@ messages:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for each pod that uses CephFS on the node of that client'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm mds mds_cap_revoke_eviction_timeout', if: 'if others should rather wait for such a client'}
   seen: 'log_channel(cluster) log [WRN] : client id 1848105 has not responded to cap revoke by MDS for over 300 seconds, evicting'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/Server.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Server.cc
 - id: ceph-not-responding-mclientcaps-revoke
   says: '{client} isn''t responding to mclientcaps(revoke)'
   means: '{client} does not give back its rights on a file, so others that want to use the file wait'
@@ -246,7 +246,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client ls id=<number>', if: 'with the number of {client}, to find its node'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client evict id=<number>', if: 'if a restart of the pods there does not help'}
   seen: 'log_channel(cluster) log [WRN] : client.5417 isn''t responding to mclientcaps(revoke), ino 0x10000000b1c pending pAsLsXsFscr issued pAsLsXsFscrl, sent 61.5 seconds ago'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/Locker.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Locker.cc
 - id: ceph-oomkilled-in-mds
   says: 'OOMKilled'
   in: [rook-ceph-mds]
@@ -256,7 +256,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if it lacks memory, to raise the limit in spec.metadataServer.resources'}
   seen: 'Last State: Terminated, Reason: OOMKilled, Exit Code: 137'
-  source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Shared-Filesystem/ceph-filesystem-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Shared-Filesystem/ceph-filesystem-crd.md
 - id: ceph-preallocated-inodes-inconsistent-inotable
   says: 'preallocated inodes that are inconsistent with inotable'
   lasts: true
@@ -268,7 +268,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'then'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} joinable true', if: 'then'}
   seen: 'log_channel(cluster) log [ERR] : client client.5417loaded with preallocated inodes that are inconsistent with inotable'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/disaster-recovery-experts.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/disaster-recovery-experts.rst
 - id: ceph-refuse-client-session-set
   says: 'refuse_client_session is set'
   lasts: true
@@ -277,7 +277,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} refuse_client_session false', if: 'when the renaming or repair is over'}
   seen: 'log_channel(cluster) log [WRN] : client could not reconnect as file system flag refuse_client_session is set'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/administration.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/administration.rst
 - id: ceph-unresponsive-clients-possibly-due-laggy-osds
   says: 'unresponsive clients, possibly due to laggy OSDs'
   in: [rook-ceph-mds]
@@ -286,4 +286,4 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: 'Detected 3 unresponsive clients, possibly due to laggy OSDs. Eviction is skipped until the OSDs return to normal.'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mds/Server.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Server.cc

@@ -5,7 +5,7 @@ messages:
   cure: 'Wait: the request is repeated by itself and succeeds when the old files are gone. With millions of files that takes hours; see that an active MDS and all PGs are well.'
   look: ['Pods {ns} app=rook-ceph-mds']
   seen: 'Error EAGAIN: asynchronous purge of subvolume in progress'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/volumes/fs/operations/versions/subvolume_v2.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/versions/subvolume_v2.py
 - id: ceph-ca-not-resize-subvolume-group-new-size
   says: 'Can''t resize the subvolume group. The new size ''{size}'' would be lesser than the current used size ''{used}'''
   lasts: true
@@ -14,7 +14,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":"<size>"}}''', if: 'with more than {used} bytes'}
   seen: 'failed to resize subvolume group "csi" in filesystem "myfs". . Error EINVAL: Can''t resize the subvolume group. The new size ''1073741824'' would be lesser than the current used size ''5368709120'''
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/volumes/fs/operations/group.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/group.py
 - id: ceph-ca-not-resize-subvolume-new-size-would
   says: 'Can''t resize the subvolume. The new size ''{size}'' would be lesser than the current used size ''{used}'''
   lasts: true
@@ -24,7 +24,7 @@ messages:
   run:
   - {changes: 'kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"resources":{"requests":{"storage":"<size>"}}}}''', if: 'for a bound claim, with more than {used} bytes'}
   seen: 'rados: ret=-22, Invalid argument: "Can''t resize the subvolume. The new size ''1073741824'' would be lesser than the current used size ''1183744000''"'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/volumes/fs/operations/versions/subvolume_base.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/versions/subvolume_base.py
 - id: ceph-invalid-pool-layout-must-valid-data
   says: 'Invalid pool layout ''{pool}''. It must be a valid data pool'
   lasts: true
@@ -33,7 +33,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystemsubvolumegroup <name>', if: 'to correct spec.dataPoolName'}
   seen: 'failed to create subvolume group "csi" in filesystem "myfs". . Error EINVAL: Invalid pool layout ''data0''. It must be a valid data pool'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/volumes/fs/operations/group.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/group.py
 - id: ceph-invalid-schedule-specified
   says: 'invalid schedule specified - '
   lasts: true
@@ -43,7 +43,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
   seen: 'failed to add snapshot schedule every "24hours" to ceph filesystem "myfs" on path "/". . Error ENOENT: invalid schedule specified - period should be non-zero positive value and multiplier should be one of h,d,w,M,y e.g. 1h or 4d etc.'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/snap_schedule/fs/schedule.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/snap_schedule/fs/schedule.py
 - id: ceph-minute-repeats-disabled-skipping-snapshot-path
   says: 'Minute repeats disabled, skipping snapshot on path {path}'
   in: [rook-ceph-mgr]
@@ -54,14 +54,14 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'to use hours in spec.mirroring.snapshotSchedules'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mgr mgr/snap_schedule/allow_m_granularity true', if: 'or to allow minutes'}
   seen: 'Minute repeats disabled, skipping snapshot on path /volumes/csi'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/snap_schedule/fs/schedule_client.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/snap_schedule/fs/schedule_client.py
 - id: ceph-mount-path-missing-subvolume
   says: 'mount path missing for subvolume'
   lasts: true
   means: 'the folder with the data of this CephFS volume is gone, while Ceph still lists the volume; somebody moved or deleted it by hand'
   cure: 'Look for the folder below /volumes in the file system and in its .snap folders, and move it back to the path that .meta names. Do not delete the claim before that.'
   seen: 'Error ENOENT: mount path missing for subvolume ''csi-vol-0a1b2c3d'''
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/volumes/fs/operations/versions/subvolume_v1.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/versions/subvolume_v1.py
 - id: ceph-not-ready-operation
   says: 'is not ready for operation'
   means: 'this CephFS volume is a copy that is still being made, or whose making has failed'
@@ -69,7 +69,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone status {filesystem} <subvolume> --group_name csi', if: 'with the subvolume that the line names'}
   seen: 'rados: ret=-11, Resource temporarily unavailable: "subvolume "csi-vol-0a1b" is not ready for operation "getpath""'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/volumes/fs/operations/versions/subvolume_v2.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/versions/subvolume_v2.py
 - id: ceph-reached-exception-limit-bailing-out
   says: 'reached exception limit, bailing out'
   restart_cures: true
@@ -79,14 +79,14 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'when the filesystem is active'}
   seen: '[volumes ERROR volumes.fs.async_job] thread [cloner.0] reached exception limit, bailing out...'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/volumes/fs/async_job.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/async_job.py
 - id: ceph-section-global-does-not-exist
   says: 'section ''GLOBAL'' does not exist'
   lasts: true
   means: 'the file .meta of this CephFS volume is empty, as it stays behind when the file system was full or the mgr ended while it wrote'
   cure: 'The data is not touched. Free space if the pool is full. If the volume is new and unused, delete its claim and make it again. Else mount the file system and write the file again, after the model of the .meta of another volume with its own path; copy the folder of the volume before.'
   seen: 'Error ENOENT: section ''GLOBAL'' does not exist'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/volumes/fs/operations/versions/metadata_manager.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/versions/metadata_manager.py
 - id: ceph-subvolume-group-contains-retained-snapshots
   says: 'subvolume group {group} contains subvolume(s) or retained snapshots'
   means: 'the subvolume group {group} is to be deleted, and volumes or snapshots of deleted volumes still lie in it'
@@ -95,11 +95,11 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume ls {filesystem} --group_name {group}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume snapshot ls {filesystem} <subvolume> --group_name {group}', if: 'for each of them'}
   seen: 'Error ENOTEMPTY: subvolume group csi contains subvolume(s) or retained snapshots of deleted subvolume(s)'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/volumes/fs/operations/group.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/group.py
 - id: ceph-subvolume-group-snapshots-not-supported
   says: 'subvolume group snapshots are not supported'
   lasts: true
   means: 'Ceph takes snapshots of single CephFS volumes, and no longer of a whole group'
   cure: 'Take one of each volume, with a VolumeSnapshot or `ceph fs subvolume snapshot create`.'
   seen: 'Error ENOSYS: subvolume group snapshots are not supported'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/volumes/fs/volume.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/volume.py

@@ -7,7 +7,7 @@ messages:
   cure: 'Bring back the OSDs that are down. A pool with dataChunks 2 and codingChunks 1 needs three hosts, or failureDomain osd. If there are just as many hosts as parts, CRUSH may give up too soon: raise set_choose_tries of its rule to 100, as Ceph''s guide on PGs tells.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'pg 5.1c is active+undersized+degraded, acting [2,NONE,1]'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-pg.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-allow-ec-optimizations-can-only-enabled-erasure
   says: 'allow_ec_optimizations can only be enabled for an erasure coded pool'
   lasts: true
@@ -17,7 +17,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"allow_ec_optimizations":null}}}''', if: 'for a CephBlockPool'}
   seen: 'Error EINVAL: allow_ec_optimizations can only be enabled for an erasure coded pool'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-allow-ec-optimizations-cannot-disabled-once-enabled
   says: 'allow_ec_optimizations cannot be disabled once enabled'
   lasts: true
@@ -27,7 +27,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"allow_ec_optimizations":null}}}''', if: 'for a CephBlockPool'}
   seen: 'Error EINVAL: allow_ec_optimizations cannot be disabled once enabled'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/erasure-code.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/erasure-code.rst
 - id: ceph-can-not-change-size-erasure-coded-pool
   says: 'can not change the size of an erasure-coded pool'
   lasts: true
@@ -37,7 +37,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}'}
   seen: 'Error ENOTSUP: can not change the size of an erasure-coded pool'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-candidate-ec-mismatch
   says: 'candidate had an ec {kind} mismatch'
   lasts: true
@@ -46,7 +46,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'with the PG at the beginning of the line, once no failing disk holds it'}
   seen: '7.4s1 shard 5(1) soid 7:21b3c4d5:::rbd_data.7.9f1a.0000000000000007:head : candidate had an ec hash mismatch'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/scrubber/scrub_backend.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/scrubber/scrub_backend.cc
 - id: ceph-cannot-change-type
   says: 'cannot change to type {type}'
   lasts: true
@@ -55,14 +55,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool, to put it back to the kind that the pool has'}
   seen: 'failed to create EC pool ec-pool. . Error EINVAL: pool ''ec-pool'' cannot change to type erasure'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-crush-rule-type-does-not-match-pool
   says: 'crush rule {rule} type does not match pool'
   lasts: true
   means: 'a rule for replicated pools was given to an erasure-coded pool, or the other way round'
   cure: 'Choose a rule of the same kind as the pool: "type": 1 is for copies, 3 for erasure coding. A pool cannot change from one kind to the other; create a new one and move the data.'
   seen: 'Error EINVAL: crush rule 2 type does not match pool'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-crush-rule-use
   says: 'crush rule {rule} ({id}) is in use'
   lasts: true
@@ -71,7 +71,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <pool> crush_rule <other-rule>', if: 'if the pool is to use another rule, and no resource of Rook sets it (data moves)'}
   seen: 'Error EBUSY: crush rule replicated_ssd (1) is in use'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-current-state-unknown-last-acting
   says: 'current state unknown, last acting []'
   means: no OSD was found for this PG; no OSD is up yet, or the CRUSH rule of the pool asks for a device class or failure domain that has none
@@ -81,7 +81,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'if no OSD fits deviceClass or failureDomain of the pool'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'with OSDs and a right rule'}
   seen: 'pg 2.5 is stuck inactive for 5m, current state unknown, last acting []'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-pg.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-ec-optimizations-not-currently-supported-pool
   says: 'ec optimizations not currently supported for pool profile'
   lasts: true
@@ -91,7 +91,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"allow_ec_optimizations":null}}}''', if: 'for a CephBlockPool'}
   seen: 'Error EINVAL: ec optimizations not currently supported for pool profile.'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/erasure-code.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/erasure-code.rst
 - id: ceph-ec-overwrites-can-only-enabled-erasure-coded
   says: 'ec overwrites can only be enabled for an erasure coded pool'
   lasts: true
@@ -101,7 +101,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"allow_ec_overwrites":null}}}''', if: 'for a CephBlockPool'}
   seen: 'Error EINVAL: ec overwrites can only be enabled for an erasure coded pool'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-ectransaction-write-plan-obj
   says: 'ECTransaction::WritePlanObj'
   in: [rook-ceph-osd]
@@ -120,7 +120,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <data-pool> allow_ec_overwrites true', if: 'with the pool that the line names (it cannot be taken back)'}
   seen: 'Error EINVAL: pool ''ec-data'' (id ''7'') is an erasure-coded pool, with no overwrite support'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/FSCommands.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-error-einval-device-class-does-not-exist
   says: 'Error EINVAL: device class {class} does not exist'
   lasts: true
@@ -130,7 +130,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"deviceClass":"<class>"}}''', if: 'for a CephBlockPool, with a class that the OSDs have'}
   seen: 'Error EINVAL: device class nvme does not exist'
-  source: https://github.com/ceph/ceph/blob/main/src/crush/CrushWrapper.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/crush/CrushWrapper.cc
 - id: ceph-error-einval-unknown-type
   says: 'Error EINVAL: unknown type {type}'
   lasts: true
@@ -140,7 +140,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"failureDomain":"host"}}''', if: 'for a CephBlockPool, or with another level'}
   seen: 'Error EINVAL: unknown type node'
-  source: https://github.com/ceph/ceph/blob/main/src/crush/CrushWrapper.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/crush/CrushWrapper.cc
 - id: ceph-error-enoent-crush-rule-does-not-exist
   says: 'Error ENOENT: crush rule {rule} does not exist'
   lasts: true
@@ -150,7 +150,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"crush_rule":null}}}''', if: 'for a CephBlockPool'}
   seen: 'Error ENOENT: crush rule fast does not exist'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-error-enoent-root-item-does-not-exist
   says: 'Error ENOENT: root item {root} does not exist'
   lasts: true
@@ -160,7 +160,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"crushRoot":null}}''', if: 'for a CephBlockPool that is to use the root default'}
   seen: 'Error ENOENT: root item fast does not exist'
-  source: https://github.com/ceph/ceph/blob/main/src/crush/CrushWrapper.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/crush/CrushWrapper.cc
 - id: ceph-failed-ceph-assert-shard-size-tobj
   says: 'FAILED ceph_assert(shard_size >= tobj_size)'
   in: ['rook-ceph-osd']
@@ -183,7 +183,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"fast_read":null}}}''', if: 'for a CephBlockPool'}
   seen: 'failed to set pool property "fast_read" on pool "replicapool". . Error EINVAL: fast read is not supported in replication pool'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-load-dlopen
   says: 'load dlopen({file})'
   lasts: true
@@ -193,7 +193,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the release that runs'}
   seen: 'load dlopen(/usr/lib64/ceph/erasure-code/libec_shec.so): cannot open shared object file: No such file or directory'
-  source: https://github.com/ceph/ceph/blob/main/src/erasure-code/ErasureCodePlugin.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/erasure-code/ErasureCodePlugin.cc
 - id: ceph-must-upgraded-tentacle-later-before-setting-allow
   says: 'must be upgraded to tentacle or later before setting allow_ec_optimizations'
   lasts: true
@@ -203,7 +203,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"allow_ec_optimizations":null}}}''', if: 'for a CephBlockPool, if Ceph stays older than 20'}
   seen: 'Error EINVAL: All OSDs must be upgraded to tentacle or later before setting allow_ec_optimizations'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/erasure-code.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/erasure-code.rst
 - id: ceph-new-crush-map-requires-client-version
   says: 'new crush map requires client version {new} but require_min_compat_client is {old}'
   lasts: true
@@ -213,7 +213,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph features'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-require-min-compat-client {new}', if: 'if all clients are new enough'}
   seen: 'Error EINVAL: new crush map requires client version luminous but require_min_compat_client is jewel'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-parse-error-setting-osd-crush-initial-weight
   says: 'parse error setting ''osd_crush_initial_weight'' to ''{weight}'''
   in: [rook-ceph-osd]
@@ -235,7 +235,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   seen: 'Error EINVAL: root default has no devices with class hdd'
-  source: https://github.com/ceph/ceph/blob/main/src/crush/CrushWrapper.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/crush/CrushWrapper.cc
 - id: ceph-stat-mismatch-got-bytes
   says: ': stat mismatch, got {...} bytes'
   releases: 'ceph =20.2.0'
@@ -256,7 +256,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool <name> --type merge -p ''{"spec":{"deviceClass":"<class>","enableCrushUpdates":true}}''', if: 'for each CephBlockPool of that class (data moves)'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush rule rm <rule>', if: 'when no pool uses it, for each rule that the line names'}
   seen: 'Error EBUSY: still referenced by crush_rule(s): ''replicated_ssd'''
-  source: https://github.com/ceph/ceph/blob/main/src/crush/CrushWrapper.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/crush/CrushWrapper.cc
 - id: ceph-stripe-unit-must-divisible-4096-enable-ec
   says: 'stripe_unit must be divisible by 4096 to enable ec optimizations'
   lasts: true
@@ -266,7 +266,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"allow_ec_optimizations":null}}}''', if: 'for a CephBlockPool'}
   seen: 'Error EINVAL: stripe_unit must be divisible by 4096 to enable ec optimizations'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/erasure-code.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/erasure-code.rst
 - id: ceph-timed-out-during-smoke-test
   says: 'timed out during smoke test'
   means: 'the monitors test each change of the CRUSH map and were too slow to finish that within mon_lease'
@@ -276,4 +276,4 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mon mon_osd_crush_smoke_test false', if: 'if it never ends, for this one change'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm mon mon_osd_crush_smoke_test', if: 'when the change is made'}
   seen: 'Error ETIMEDOUT: crush test failed with -110: timed out during smoke test (5 seconds)'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc

@@ -36,7 +36,7 @@ messages:
   run:
   - {reads: 'grep -m1 "model name" /proc/cpuinfo', on: '{node}'}
   seen: '*** Caught signal (Illegal instruction) ** in thread 7f4b6c1fd700 thread_name:ceph-osd'
-  source: https://github.com/ceph/ceph/blob/main/src/global/signal_handler.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/global/signal_handler.cc
 - id: ceph-changing-ownership-permission-denied
   says: 'changing ownership of ''{path}'': Permission denied'
   in: [rook-ceph]
@@ -56,7 +56,7 @@ messages:
   run:
   - {reads: 'dmesg -T | grep -iE "remount|read-only|i/o error"', on: '{node}'}
   seen: 'chown: changing ownership of ''/var/lib/ceph/osd/ceph-1'': Read-only file system'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/spec.go
 - id: ceph-chown-invalid-user-ceph
   says: 'chown: invalid user: ''ceph:ceph'''
   in: [rook-ceph]
@@ -67,7 +67,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the wanted release'}
   seen: 'chown: invalid user: ''ceph:ceph'''
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/spec.go
 - id: ceph-configuration-option-may-not-modified-runtime
   says: 'Configuration option ''{option}'' may not be modified at runtime'
   lasts: true
@@ -77,7 +77,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set <section> {option} <value>', if: 'with the daemons that it is for, such as osd'}
   - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for one daemon after the other'}
   seen: 'Configuration option ''osd_op_num_shards'' may not be modified at runtime'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/common/config.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/config.cc
 - id: ceph-daemon-metric-collector-dump-asok-metrics
   says: DaemonMetricCollector::dump_asok_metrics
   releases: ceph <18.0.0
@@ -94,7 +94,7 @@ messages:
   means: 'the balancer waits, since it moves no data while copies are missing'
   cure: 'Bring all PGs to active+clean; the balancer then goes on by itself. Until then full OSDs are not relieved.'
   seen: '"optimize_result": "Some objects (0.012345) are degraded; try again later"'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/balancer.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/balancer.rst
 - id: ceph-expected-clone-missing
   says: ': expected clone {clone} {count} missing'
   lasts: true
@@ -129,7 +129,7 @@ messages:
   means: 'the command for scheduled snapshots does not name the filesystem, and the cluster has several'
   cure: 'Add --fs and the name of the filesystem to the "ceph fs snap-schedule" command, also in your scripts.'
   seen: 'Error EINVAL: filesystem argument is required when there is more than one file system'
-  source: https://github.com/ceph/ceph/blob/main/doc/releases/reef.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/reef.rst
 - id: ceph-got-signal-terminated
   says: got signal Terminated
   weak: true
@@ -146,14 +146,14 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd group ls {pool}'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd group image rm {pool}/<group> {pool}/<image>', if: 'for a group that is left over (the image stays)'}
   seen: 'librbd::api::Trash: move: image is in a group - not moving to trash'
-  source: https://github.com/ceph/ceph/blob/main/doc/releases/squid.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/squid.rst
 - id: ceph-no-valid-command-found-closest-matches
   says: 'no valid command found; {count} closest matches:'
   weak: true
   means: 'a command does not exist in the Ceph release that runs, mostly as the toolbox or operator is newer than the cluster'
   cure: 'Compare "ceph versions" with the image of the toolbox, and finish the upgrade of the cluster or use a toolbox of the same release.'
   seen: 'no valid command found; 10 closest matches:'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/ceph_argparse.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/ceph_argparse.py
 - id: ceph-old-style-section-name-found
   says: 'old-style section name(s) found: {section}'
   weak: true
@@ -183,7 +183,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for one daemon after the other'}
   seen: 'parse error setting "osd_max_backfills" to "many"'
-  source: https://github.com/ceph/ceph/blob/main/src/common/config.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/config.cc
 - id: ceph-permission-denied-var-lib-ceph-crash
   says: 'Permission denied: ''/var/lib/ceph/crash'''
   in: [rook-ceph-crashcollector]
@@ -215,7 +215,7 @@ messages:
   run:
   - {reads: 'cat /proc/sys/kernel/pid_max; ps -eLf | wc -l', on: '{node}'}
   seen: 'Thread::try_create(): pthread_create failed with error 11'
-  source: https://github.com/ceph/ceph/blob/main/src/common/Thread.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/Thread.cc
 - id: ceph-pull-image-quay-ceph-v17-2-9
   says: 'Failed to pull image "quay.io/ceph/ceph:v17.2.9'
   means: 'Ceph 17.2.9 was published without container images'
@@ -223,7 +223,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.8"}}}''', if: 'to the last Ceph 17 that has an image'}
   seen: 'Failed to pull image "quay.io/ceph/ceph:v17.2.9": rpc error: code = NotFound desc = failed to pull and unpack image "quay.io/ceph/ceph:v17.2.9": not found'
-  source: https://github.com/ceph/ceph/blob/main/doc/releases/quincy.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/quincy.rst
 - id: ceph-pull-image-quay-ceph-v18-2-3
   says: 'Failed to pull image "quay.io/ceph/ceph:v18.2.3'
   means: 'Ceph 18.2.3 was never released; its number was given up for 18.2.4'
@@ -231,7 +231,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'to this release or a newer one'}
   seen: 'Failed to pull image "quay.io/ceph/ceph:v18.2.3": rpc error: code = NotFound desc = failed to pull and unpack image "quay.io/ceph/ceph:v18.2.3": not found'
-  source: https://github.com/ceph/ceph/blob/main/doc/releases/reef.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/reef.rst
 - id: ceph-snapshot-pending-clones
   says: 'snapshot ''{snapshot}'' has pending clones'
   means: 'a volume is still being copied from snapshot {snapshot}, so it cannot be deleted yet'
@@ -250,7 +250,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mgr target_max_misplaced_ratio 0.07', if: 'if it has to go faster, and it is lower'}
   seen: '"optimize_result": "Too many objects (0.071234 > 0.050000) are misplaced; try again later"'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/balancer.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/balancer.rst
 - id: ceph-unable-open-config-file-search-list
   says: 'unable to open config file from search list {file}'
   lasts: true

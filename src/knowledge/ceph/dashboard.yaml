@@ -11,7 +11,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module disable dashboard', if: 'then'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module enable dashboard', if: 'and'}
   seen: 'Config not ready to serve, waiting: Certificate issued by "IT/ceph-dashboard" expired on 2026-01-02 10:00:00'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/python-common/ceph/cryptotools/internal.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/python-common/ceph/cryptotools/internal.py
 - id: ceph-collecting-data-took-more-time-than-configured
   says: 'Collecting data took more time than configured scrape interval'
   weak: true
@@ -22,7 +22,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"interval":"30s"}}}''', if: 'if the interval is shorter'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mgr mgr/prometheus/scrape_interval 30', if: 'and, as the mgr measures itself by its own setting'}
   seen: '[prometheus WARNING root] Collecting data took more time than configured scrape interval. This possibly results in stale data.'
-  source: https://github.com/ceph/ceph/blob/main/doc/mgr/prometheus.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/mgr/prometheus.rst
 - id: ceph-config-not-ready-serve-waiting-certificate
   says: 'Config not ready to serve, waiting: {...}certificate'
   in: [rook-ceph-mgr]
@@ -33,7 +33,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard create-self-signed-cert'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
   seen: '[dashboard WARNING root] Config not ready to serve, waiting: no certificate configured'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/dashboard/module.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/dashboard/module.py
 - id: ceph-failed-construct-class-prometheus
   says:
   - Failed to construct class in 'prometheus'
@@ -61,7 +61,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the release that runs'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dashboard":{"enabled":false}}}''', if: 'if nobody needs the dashboard'}
   seen: 'Module ''dashboard'' has failed dependency: Frontend assets not found at ''/usr/share/ceph/mgr/dashboard/frontend/dist'': incomplete build?'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/dashboard/module.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/dashboard/module.py
 - id: ceph-get-prometheus-access-info
   says: get_prometheus_access_info
   releases: ceph >=18.2.0, ceph <18.2.1
@@ -85,7 +85,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"interval":"30s"}}}''', if: 'if the interval is shorter'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mgr mgr/prometheus/scrape_interval 30', if: 'and, as the mgr measures itself by its own setting'}
   seen: 'Gathering data took 21.50 seconds, metrics are stale for 6.50 seconds, returning metrics from stale cache.'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/prometheus/module.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/prometheus/module.py
 - id: ceph-module-rook-failed
   says: 'Module ''rook'' has failed'
   unless: 'HTTPSConnectionPool'
@@ -119,7 +119,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"interval":"30s"}}}''', if: 'if it stays, and the interval is shorter'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mgr mgr/prometheus/scrape_interval 30', if: 'and'}
   seen: 'cherrypy._cperror.HTTPError: (503, ''No cached data available yet'')'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/prometheus/module.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/prometheus/module.py
 - id: ceph-node-proxy-fullreport
   says: 'node_proxy_fullreport'
   releases: 'ceph >=20.2.3, ceph <=20.2.4'
@@ -153,7 +153,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph dashboard ac-user-set-password <user> -i - < <file>', if: 'with a stronger password in a file'}
   seen: 'Error EINVAL: Password is too weak.'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/dashboard/services/access_control.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/dashboard/services/access_control.py
 - id: ceph-port-not-bound
   says: 'Port {port} not bound on'
   means: 'the web server of a mgr module did not open port {port} in time: the mgr is overloaded, or it cannot use the address that stands behind'
@@ -164,7 +164,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mgr mgr/prometheus/server_addr 0.0.0.0', if: 'the same for the module prometheus'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
   seen: 'Module ''dashboard'' has failed: Timeout(''Port 8443 not bound on ::.'')'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/dashboard/module.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/dashboard/module.py
 - id: ceph-port-not-free
   says: 'Port {port} not free on'
   lasts: true

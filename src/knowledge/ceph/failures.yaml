@@ -19,7 +19,7 @@ failures:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when its disk or PVC has grown'}
   lacks: [Space]
   seen: ' ** ERROR: osd init failed: (28) No space left on device'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_osd.cc
 - id: ceph-osd-start-no-key-available-passphrase
   step: osd-start
   says: ['No key available with this passphrase']
@@ -53,7 +53,7 @@ failures:
   lacks: []
   alone: true
   seen: no disk found with OSD ID 3
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/spec.go
 - id: ceph-osd-start-my-id
   step: osd-start
   says: ['!= my id']
@@ -65,7 +65,7 @@ failures:
   lacks: []
   alone: true
   seen: debug 2025-03-01T08:00:00.000+0000 7f1c2d3e4f00 -1 OSD id 3 != my id 4
-  source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_osd.cc
 - id: ceph-osd-start-mkfs-failed-17-file
   step: osd-start
   says: ['mkfs failed, (17) File exists', '_read_fsid unparsable uuid']
@@ -107,7 +107,7 @@ failures:
   - {reads: 'chronyc tracking', on: '{node}'}
   lacks: [Clock, MonClock, Quorum]
   seen: osd.3 0 unable to obtain rotating service keys; retrying
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-osd-start-handle-auth-bad-method
   step: osd-start
   says: ['handle_auth_bad_method', 'init authentication failed', 'monclient: keyring not found', 'osd init failed: (1) Operation not permitted']
@@ -127,7 +127,7 @@ failures:
   - {changes: 'firewall-cmd --add-service=ceph-mon && firewall-cmd --permanent --add-service=ceph-mon', on: 'each node with a mon', if: 'if firewalld closes the ports'}
   lacks: [Quorum, PodReached, StorageNetwork]
   seen: 'monclient(hunting): authenticate timed out after 300'
-  source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-osd-start-input-output-error
   step: osd-start
   says: ['Input/output error']
@@ -152,7 +152,7 @@ failures:
   lacks: []
   alone: true
   seen: 'Corruption: error in middle of record'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-mon.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-mon.rst
 - id: ceph-osd-start-startup-probe-failed
   step: osd-start
   says: ['Startup probe failed']
@@ -162,7 +162,7 @@ failures:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"startupProbe":{"osd":{"probe":{"initialDelaySeconds":10,"periodSeconds":10,"timeoutSeconds":5,"failureThreshold":720}}}}}}''', if: 'or without an editor, if all OSDs may restart, which Rook does after this change'}
   seen: 'Startup probe failed: ceph daemon health check failed with the following output'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/prober/prober.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/prober/prober.go
 - id: ceph-osd-start-admin-socket-invalid-command
   step: osd-start
   says: ['admin_socket: invalid command']
@@ -184,7 +184,7 @@ failures:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":true}}}}}''', if: 'or without an editor, if all OSDs may restart, which Rook does after this change'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":false}}}}}''', if: 'when all OSDs are up and the PGs are clean, as this restarts them again'}
   seen: 'Liveness probe failed: ceph daemon health check failed with the following output'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/prober/prober.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/prober/prober.go
 - id: ceph-osd-ports-6-0-16
   step: osd-ports
   says: ['6.0.16-', '6.0.17-', '6.0.18-']
@@ -200,63 +200,63 @@ failures:
   means: a gateway cannot use its certificate, and does not start
   cure: check that certificate and key match and are complete
   seen: 'failed to use ssl_certificate=/etc/ceph/private/rgw-cert.pem as a private key: no start line (PEM routines)'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_asio_frontend.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: ceph-osd-prepare-binary-lvm-does-not-exist
   step: osd-prepare
   says: ['binary "lvm" does not exist on the host']
   means: lvm2 is not installed on the host
   cure: install the package lvm2 on the host, then delete the job and restart the operator
   seen: 'failed to configure devices: failed to initialize osd: binary "lvm" does not exist on the host, make sure lvm2 package is installed'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: ceph-osd-prepare-failed-eagain-try-increasing
   step: osd-prepare
   says: ['failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr']
   means: 'the host''s fs.aio-max-nr is used up'
   cure: raise fs.aio-max-nr on the host (sysctl), then delete the job and restart the operator
   seen: 'stderr: _aio_start io_setup(2) failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-osd-prepare-osd-prepared-device
   step: osd-prepare
   says: ['an OSD was prepared on device']
   means: a device was prepared and ceph-volume does not report it
   cure: look at the device on the host; wipe it only if nothing on it is needed
   seen: 'failed to configure devices: an OSD was prepared on device "/dev/sdb", but ceph-volume does not report it'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: ceph-osd-prepare-different-ceph-cluster
   step: osd-prepare
   says: ['a different ceph cluster']
   means: its device holds an OSD of another Ceph cluster
   cure: wipe the device only if that cluster (fsid in the log) is really gone, or give the PVC another volume
   seen: 'skipping osd.3: "f4a0ae55-0b96-4304-a4cc-2f2f3d13a341" belonging to a different ceph cluster "1c0de000-0000-4000-8000-000000000001"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: ceph-osd-prepare-incomplete-prepare-consider-wiping
   step: osd-prepare
   says: ['(incomplete prepare? consider wiping the disks)']
   means: its device was only partly prepared
   cure: wipe the device if no OSD ever ran on it, then delete the job and restart the operator
   seen: 'skipping since no instance of osd.4 is running on ceph cluster "1c0de000-0000-4000-8000-000000000001" (incomplete prepare? consider wiping the disks)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: ceph-osd-prepare-failed-run-ceph-volume
   step: osd-prepare
   says: ['failed to run ceph-volume']
   means: ceph-volume failed
   cure: repair what ceph-volume names, then delete the job and restart the operator
   seen: 'failed to configure devices: failed to initialize devices: failed to run ceph-volume. command ''ceph-volume --log-path /tmp/ceph-log raw prepare --bluestore --data /dev/sde'' failed: (5) Input/output error: exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: ceph-osd-prepare-authenticate-timed-out
   step: osd-prepare
   says: ['authenticate timed out']
   means: the monitors did not answer
   cure: fix the network from this node to the monitors; the job runs again
   seen: 'monclient(hunting): authenticate timed out after 300'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-device-choice-lvm-detected
   step: device-choice
   says: ['LVM detected', 'extents) on vgs']
   means: LVM has the disk
   cure: remove the volume group if nothing in it is needed, or choose another disk
   seen: 'I | cephosd: skipping device "sdb": ["LVM detected", "Insufficient space (<10 extents) on vgs"].'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-device-choice-id-bus
   step: device-choice
   says: ['id_bus']
@@ -270,7 +270,7 @@ failures:
   means: it is too small
   cure: take it out of the list
   seen: 'I | cephosd: skipping device "sdd": ["Insufficient space (<5GB)"].'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-device-choice-read-only
   step: device-choice
   says: ['read-only', 'removable', 'locked', 'Device type']
@@ -291,21 +291,21 @@ failures:
   means: an encrypted OSD takes a whole disk
   cure: name a disk, or set encryptedDevice of spec.storage to false
   seen: 'I | cephosd: partition "sdb1" is not picked because encrypted OSD on partition is not allowed'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: ceph-device-choice-used-ceph-disk
   step: device-choice
   says: ['Used by ceph-disk']
   means: by that word ceph-volume takes it for a disk of ceph-disk
   cure: give the partition a label without the word ceph (sgdisk --change-name), and name its new path in spec.storage
   seen: 'I | cephosd: skipping device "sdb5": ["Used by ceph-disk"].'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-device-choice-parent-bluestore-device-label
   step: device-choice
   says: ['Parent has BlueStore device label', 'Failed to determine if']
   means: it may hold data of an OSD that runs
   cure: do not wipe it before you know whose disk it is
   seen: 'skipping device "sdb2": ["Parent has BlueStore device label"].'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/util/device.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/device.py
 - id: ceph-device-choice-blue-store
   step: device-choice
   says: [BlueStore, 'GPT', 'Has partitions', FileSystem]
@@ -320,7 +320,7 @@ failures:
   means: its store is damaged
   cure: 'leave its data alone: while the others hold the quorum Rook replaces it with a monitor that copies theirs. Check the disk of its node'
   seen: 'Corruption: error in middle of record'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-mon.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-mon.rst
 - id: ceph-mon-start-input-output-error
   step: mon-start
   says: ['Input/output error']
@@ -339,7 +339,7 @@ failures:
   - {reads: 'ss -ltnp ''sport = :3300 or sport = :6789''', on: '{node}'}
   - {disrupts: 'kill <pid>', on: '{node}', if: 'if nobody needs that process'}
   seen: 'Processor -- bind unable to bind to v2:192.168.60.13:3300/0: (98) Address already in use'
-  source: https://github.com/ceph/ceph/blob/main/src/msg/async/AsyncMessenger.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/msg/async/AsyncMessenger.cc
 - id: ceph-mon-start-unable-bind-cannot-assign-requested
   step: mon-start
   says: ['unable to bind to{...}Cannot assign requested address']
@@ -347,7 +347,7 @@ failures:
   means: its address is on no interface of the pod
   cure: 'give its pod the address back that the monitor is known by: restore the earlier network setting of the CephCluster, or the earlier address of the node; delete no monitor'
   seen: 'Processor -- bind unable to bind to v2:10.96.29.108:3300/0: (99) Cannot assign requested address'
-  source: https://github.com/ceph/ceph/blob/main/src/msg/async/AsyncMessenger.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/msg/async/AsyncMessenger.cc
 - id: ceph-mon-start-unable-bind
   step: mon-start
   says: ['unable to bind to', 'unable to bind monitor to']
@@ -362,25 +362,25 @@ failures:
   means: its volume is not bound
   cure: 'repair what keeps its claim from being bound: the StorageClass in spec.mon.volumeClaimTemplate must exist and provide volumes; delete no monitor'
   seen: '0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. preemption: 0/3 nodes are available'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/pvc-cluster.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/pvc-cluster.md
 - id: ceph-mon-placement-volume-node-affinity
   step: mon-placement
   says: ['volume node affinity']
   means: its volume is on another node
   cure: let it run on the node or in the zone of its volume again; if that is gone for good, Rook fails it over while the others hold the quorum. Delete no monitor
   seen: '0/3 nodes are available: 3 node(s) had volume node affinity conflict.'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Advanced/ceph-mon-health.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/ceph-mon-health.md
 - id: ceph-mon-placement-insufficient
   step: mon-placement
   says: [Insufficient]
   means: too little CPU or memory is free
   cure: make room on a node that may take it, or lower the requests in spec.resources.mon of the CephCluster; delete no monitor
   seen: '0/3 nodes are available: 3 Insufficient memory.'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/charts/rook-ceph-cluster/values.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/charts/rook-ceph-cluster/values.yaml
 - id: ceph-mon-placement-anti-affinity
   step: mon-placement
   says: ['anti-affinity']
   means: other nodes have a monitor
   cure: provide a node without a monitor that spec.placement allows; delete no monitor
   seen: '0/3 nodes are available: 3 node(s) didn''t match pod anti-affinity rules.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go

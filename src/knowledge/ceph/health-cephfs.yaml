@@ -12,15 +12,15 @@ messages:
   - '[WRN] FS_INLINE_DATA_DEPRECATED: 1 filesystem with deprecated feature inline_data'
   - '[WRN] FS_INLINE_DATA_DEPRECATED: 1 filesystem with deprecated feature inline_data'
   source:
-  - https://github.com/ceph/ceph/blob/tentacle/src/mds/MDSMap.cc
-  - https://github.com/ceph/ceph/blob/main/src/mds/MDSMap.cc
+  - https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDSMap.cc
+  - https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDSMap.cc
 - id: ceph-fs-degraded
   says: 'FS_DEGRADED'
   means: an MDS rank is not active yet; clients of this CephFS wait
   cure: Wait while the state of the rank changes from replay to active. If it stands still, look at the PGs of the metadata pool and at the memory limit of the MDS pods.
   look: ['Pods {ns} app=rook-ceph-mds', 'CephFilesystem/{filesystem} spec.metadataServer.resources']
   seen: '[WRN] FS_DEGRADED: 1 filesystem is degraded'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-fs-failed-mds
   says: 'FS_WITH_FAILED_MDS'
   means: a rank of a CephFS has no MDS to serve it
@@ -30,7 +30,7 @@ messages:
   - {changes: 'kubectl -n {ns} scale deployment -l app=rook-ceph-mds --replicas=1', if: 'if they were scaled to 0'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status'}
   seen: '[WRN] FS_WITH_FAILED_MDS: 1 filesystem has a failed mds daemon'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-all-down
   says: 'MDS_ALL_DOWN'
   weak: true
@@ -38,7 +38,7 @@ messages:
   cure: Get the MDS pods to run. If a pod is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise the memory limit in spec.metadataServer.resources. After a crash mend the fault in its log. If they run but stay standby, the file system was set to failed or its rank is damaged; the other health codes tell which.
   look: ['Pods {ns} app=rook-ceph-mds']
   seen: '[ERR] MDS_ALL_DOWN: 1 filesystem is offline'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-cache-oversized
   says: 'MDS_CACHE_OVERSIZED'
   means: 'the MDS cache exceeds its limit by more than mds_health_cache_threshold allows, as clients hold many files open; the MDS may run out of memory'
@@ -47,7 +47,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
   seen: '[WRN] MDS_CACHE_OVERSIZED: 1 MDSs report oversized cache'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-client-late-release
   says: 'MDS_CLIENT_LATE_RELEASE'
   means: a CephFS client does not release a lock that others wait for, as its node or its network hangs
@@ -65,25 +65,25 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: '[WRN] MDS_CLIENT_LATE_RELEASE_MANY: 1 MDSs have many clients failing to respond to capability release'
-  source: https://github.com/ceph/ceph/blob/main/src/messages/MMDSBeacon.h
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/messages/MMDSBeacon.h
 - id: ceph-mds-client-oldest-tid
   says: 'MDS_CLIENT_OLDEST_TID'
   means: a CephFS client does not tell the MDS which requests are finished, mostly a bug of its kernel
   cure: Remount the named client, that is restart its pods on that node, and update the kernel of the node.
   seen: '[WRN] MDS_CLIENT_OLDEST_TID: 1 clients failing to advance oldest client/flush tid'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-client-oldest-tid-many
   says: 'MDS_CLIENT_OLDEST_TID_MANY'
   means: many CephFS clients do not tell the MDS which requests are finished, mostly a bug of their kernel
   cure: Update the kernel of the nodes, one after the other, with a drain each; that mounts the volumes again.
   seen: '[WRN] MDS_CLIENT_OLDEST_TID_MANY: 1 MDSs have clients failing to advance oldest client/flush tid'
-  source: https://github.com/ceph/ceph/blob/main/src/messages/MMDSBeacon.h
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/messages/MMDSBeacon.h
 - id: ceph-mds-client-recall
   says: 'MDS_CLIENT_RECALL'
   means: a CephFS client holds more cache entries than the MDS can keep, and does not give them back fast enough
   cure: Often harmless with many open files. If the MDS grows too large, raise its memory limit in the CephFilesystem; update the kernel of a client that is named again and again, or restart its pod.
   seen: '[WRN] MDS_CLIENT_RECALL: 1 clients failing to respond to cache pressure'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-client-recall-many
   says: 'MDS_CLIENT_RECALL_MANY'
   means: many CephFS clients hold more cache entries than the MDS can keep, so its memory limit is too low for them
@@ -92,13 +92,13 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if it lacks memory, to raise the limit in spec.metadataServer.resources'}
   seen: '[WRN] MDS_CLIENT_RECALL_MANY: 1 MDSs have many clients failing to respond to cache pressure'
-  source: https://github.com/ceph/ceph/blob/main/src/messages/MMDSBeacon.h
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/messages/MMDSBeacon.h
 - id: ceph-mds-clients-broken-rootsquash
   says: 'MDS_CLIENTS_BROKEN_ROOTSQUASH'
   means: a client with the cap root_squash is so old that it may lose its writes
   cure: Upgrade the named client (kernel or libcephfs), or take root_squash out of its caps.
   seen: '[ERR] MDS_CLIENTS_BROKEN_ROOTSQUASH: 1 MDS report clients with broken root_squash implementation'
-  source: https://github.com/ceph/ceph/blob/main/src/messages/MMDSBeacon.h
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/messages/MMDSBeacon.h
 - id: ceph-mds-clients-laggy
   says: 'MDS_CLIENTS_LAGGY'
   means: CephFS clients do not answer, and are not evicted because OSDs are slow, too
@@ -107,7 +107,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: '[WRN] MDS_CLIENTS_LAGGY: 1 client(s) laggy due to laggy OSDs'
-  source: https://github.com/ceph/ceph/blob/main/src/messages/MMDSBeacon.h
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/messages/MMDSBeacon.h
 - id: ceph-mds-daemon-damaged
   says: 'mds daemon damaged'
   means: an MDS could not read its journal or tables and marked its rank as damaged; no MDS tries again by itself
@@ -124,7 +124,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if it lacks memory, to raise the limit in spec.metadataServer.resources'}
   seen: '[WRN] MDS_ESTIMATED_REPLAY_TIME: replay: 50.0446% complete - elapsed time: 582s, estimated time remaining: 581s'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-read-only
   says: 'MDS_READ_ONLY'
   means: an MDS could not write to its metadata pool and went read-only
@@ -141,7 +141,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: '[WRN] MDS_SLOW_METADATA_IO: 1 MDSs report slow metadata IOs'
-  source: https://github.com/ceph/ceph/blob/main/src/messages/MMDSBeacon.h
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/messages/MMDSBeacon.h
 - id: ceph-mds-slow-metadata-some-placement-groups
   says: 'MDS_SLOW_METADATA_IO:'
   if: ['Ceph health.checks.PG_AVAILABILITY']
@@ -149,7 +149,7 @@ messages:
   cure: 'Bring back the OSDs that are down; "ceph health detail" names the placement groups and their OSDs. The MDS then goes on by itself.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: '[WRN] MDS_SLOW_METADATA_IO: 1 MDSs report slow metadata IOs'
-  source: 'https://github.com/ceph/ceph/blob/main/src/messages/MMDSBeacon.h'
+  source: 'https://github.com/ceph/ceph/blob/v20.2.4/src/messages/MMDSBeacon.h'
 - id: ceph-mds-slow-request
   says: 'MDS_SLOW_REQUEST'
   means: 'requests of CephFS clients wait longer than mds_op_complaint_time: for slow OSDs, for another client, or for an MDS that hangs and no longer trims its journal'
@@ -159,7 +159,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'if neither OSDs nor a client are named, and an outage for the replay of the journal is acceptable, with the affected rank'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell "mds.*" dump_blocked_ops'}
   seen: '[WRN] MDS_SLOW_REQUEST: 1 MDSs report slow requests'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-trim
   says: 'MDS_TRIM'
   means: the MDS journal grows faster than it can be written back, since the metadata pool is slow or a client holds on
@@ -170,7 +170,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank> --yes-i-really-mean-it', if: 'if Ceph refuses that, and the long outage is still acceptable'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: '[WRN] MDS_TRIM: 1 MDSs behind on trimming'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-trim-osds-below-metadata
   says:
   - 'MDS_TRIM:'
@@ -184,7 +184,7 @@ messages:
   seen:
   - '[WRN] MDS_TRIM: 1 MDSs behind on trimming'
   - '[WRN] MDS_SLOW_REQUEST: 1 MDSs report slow requests'
-  source: 'https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst'
+  source: 'https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst'
 - id: ceph-mds-up-less-than-max
   says: 'MDS_UP_LESS_THAN_MAX'
   weak: true
@@ -194,7 +194,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"activeCount":1}}}''', if: 'if one active MDS is enough'}
   seen: '[WRN] MDS_UP_LESS_THAN_MAX: 1 filesystem is online with fewer MDS than max_mds'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-report-damaged-metadata
   says: report damaged metadata
   means: an MDS found missing or corrupt metadata; the rest of the file system still works
@@ -203,4 +203,4 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 damage ls'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start / recursive,repair', if: 'when all PGs of the metadata pool are active+clean'}
   seen: '[ERR] MDS_DAMAGE: 1 MDSs report damaged metadata'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst

@@ -18,7 +18,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps <user> mon ''<caps>'' osd ''<caps>''', if: 'with all caps that the user needs, unless a CephClient owns it'}
   - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'if a CephClient owns it'}
   seen: '[ERR] AUTH_BAD_CAPS: 1 auth entities have invalid capabilities'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-auth-emergency-ciphers-set
   says: 'AUTH_EMERGENCY_CIPHERS_SET'
   means: 'the monitors still accept key types that were allowed for an emergency only'
@@ -28,7 +28,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyType":null}}}}}''', if: 'when all keys are of an allowed type, if keyType is set'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm mon mon_auth_emergency_allowed_ciphers', if: 'when all keys are of an allowed type, if it was set by hand'}
   seen: '[WRN] AUTH_EMERGENCY_CIPHERS_SET: Monitors are configured to use emergency allowed ciphers'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/AuthMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-auth-insecure-client-key-type
   says: 'AUTH_INSECURE_CLIENT_KEY_TYPE'
   releases: 'ceph >=19.2.6'
@@ -38,13 +38,13 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"muteHealthWarning":{"AUTH_INSECURE_CLIENT_KEY_TYPE":{"policy":"mute"}}}}}'''}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_CLIENT_KEY_TYPE --sticky', if: 'if this release of Rook does not know the field'}
   seen: '[WRN] AUTH_INSECURE_CLIENT_KEY_TYPE: 4 auth client entities with insecure key types'
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: ceph-auth-insecure-global-id-reclaim
   says: 'AUTH_INSECURE_GLOBAL_ID_RECLAIM'
   means: a connected client is so old that it reconnects in the insecure way
   cure: Upgrade the client that the detail names (an old kernel, CSI image or toolbox). Only then set auth_allow_insecure_global_id_reclaim to false on the mons.
   seen: '[WRN] AUTH_INSECURE_GLOBAL_ID_RECLAIM: client is using insecure global_id reclaim'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-auth-insecure-global-id-reclaim-allowed
   says: 'AUTH_INSECURE_GLOBAL_ID_RECLAIM_ALLOWED'
   means: the mons still let clients reconnect in an old, insecure way; nothing is broken
@@ -52,7 +52,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mon auth_allow_insecure_global_id_reclaim false', if: 'unless AUTH_INSECURE_GLOBAL_ID_RECLAIM is reported too'}
   seen: '[WRN] AUTH_INSECURE_GLOBAL_ID_RECLAIM_ALLOWED: mons are allowing insecure global_id reclaim'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-auth-insecure-keys-allowed
   says: 'AUTH_INSECURE_KEYS_ALLOWED'
   releases: 'ceph >=19.2.6'
@@ -62,7 +62,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"muteHealthWarning":{"AUTH_INSECURE_KEYS_ALLOWED":{"policy":"mute"}}}}}'''}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_KEYS_ALLOWED --sticky', if: 'if this release of Rook does not know the field'}
   seen: '[WRN] AUTH_INSECURE_KEYS_ALLOWED: Monitors are configured to allow auth using insecure key types'
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: ceph-auth-insecure-keys-creatable
   says: 'AUTH_INSECURE_KEYS_CREATABLE'
   releases: 'ceph >=19.2.6'
@@ -72,7 +72,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"muteHealthWarning":{"AUTH_INSECURE_KEYS_CREATABLE":{"policy":"mute"}}}}}'''}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_KEYS_CREATABLE --sticky', if: 'if this release of Rook does not know the field'}
   seen: '[WRN] AUTH_INSECURE_KEYS_CREATABLE: Monitors are configured to allow creation of insecure key types'
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: ceph-auth-insecure-rotating-service-key-type
   says: 'AUTH_INSECURE_ROTATING_SERVICE_KEY_TYPE'
   releases: 'ceph >=19.2.6'
@@ -82,7 +82,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyRotationPolicy":"KeyGeneration","keyGeneration":2}}}}}''', if: 'if the keys were never rotated'}
   seen: '[WRN] AUTH_INSECURE_ROTATING_SERVICE_KEY_TYPE: 4 rotating auth service keys using insecure key types'
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: ceph-auth-insecure-service-key-type
   says: 'AUTH_INSECURE_SERVICE_KEY_TYPE'
   releases: 'ceph >=19.2.6'
@@ -92,7 +92,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyRotationPolicy":"KeyGeneration","keyGeneration":2}}}}}''', if: 'with Rook 1.19.10, 1.20.6 or newer and all daemons on the new Ceph (a higher number if status.cephx has 2 already)'}
   seen: '[ERR] AUTH_INSECURE_SERVICE_KEY_TYPE: 12 auth service entities with insecure key types'
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: ceph-auth-insecure-service-tickets
   says: 'AUTH_INSECURE_SERVICE_TICKETS'
   releases: 'ceph >=19.2.6'
@@ -102,7 +102,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyRotationPolicy":"KeyGeneration","keyGeneration":2}}}}}''', if: 'with Rook 1.19.10, 1.20.6 or newer and all daemons on the new Ceph (a higher number if status.cephx has 2 already)'}
   seen: '[ERR] AUTH_INSECURE_SERVICE_TICKETS: Monitors are configured to issue insecure service tickets'
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: ceph-blaum-roth-w-not-prime
   says: 'BLAUM_ROTH_W_IS_NOT_PRIME'
   means: an erasure-coded pool uses parameters that may lose data
@@ -120,8 +120,8 @@ messages:
   - '[WRN] CEPHADM_PAUSED: cephadm background work is paused'
   - '[WRN] UPGRADE_NO_STANDBY_MGR: Upgrade: Need standby mgr daemon'
   source:
-  - https://github.com/ceph/ceph/blob/main/doc/cephadm/operations.rst
-  - https://github.com/ceph/ceph/blob/main/doc/cephadm/upgrade.rst
+  - https://github.com/ceph/ceph/blob/v20.2.4/doc/cephadm/operations.rst
+  - https://github.com/ceph/ceph/blob/v20.2.4/doc/cephadm/upgrade.rst
 - id: ceph-daemon-old-version
   says: 'DAEMON_OLD_VERSION'
   means: 'some daemons have run an older Ceph version than the others for longer than mon_warn_older_version_delay'
@@ -131,7 +131,7 @@ messages:
   - {changes: 'kubectl -n {ns} label deployment <name> ceph.rook.io/do-not-reconcile-', if: 'if the Deployment carries that label without need'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
   seen: '[WRN] DAEMON_OLD_VERSION: There are daemons running an older version of ceph'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-dashboard-debug
   says: 'DASHBOARD_DEBUG'
   means: the debug mode of the dashboard is on and shows internals to its users
@@ -139,7 +139,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard debug disable'}
   seen: '[WRN] DASHBOARD_DEBUG: Dashboard debug mode is enabled'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-degraded-stretch-mode
   says:
   - 'DEGRADED_STRETCH_MODE'
@@ -151,8 +151,8 @@ messages:
   - '[WRN] DEGRADED_STRETCH_MODE: We are missing stretch mode buckets, only requiring 1 of 2 buckets to peer'
   - 'We are missing stretch mode buckets, only requiring 1 of 2 buckets to peer'
   source:
-  - https://github.com/ceph/ceph/blob/main/src/osd/OSDMap.cc
-  - https://github.com/ceph/ceph/blob/main/doc/rados/operations/stretch-mode.rst
+  - https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSDMap.cc
+  - https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/stretch-mode.rst
 - id: ceph-incorrect-num-buckets-stretch-mode
   says: 'INCORRECT_NUM_BUCKETS_STRETCH_MODE'
   means: a stretch cluster has OSDs in more or fewer than two sites; mons may crash of it
@@ -161,7 +161,7 @@ messages:
   run:
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone> --overwrite', if: 'for a node with a wrong zone'}
   seen: '[WRN] INCORRECT_NUM_BUCKETS_STRETCH_MODE: Stretch mode buckets != 2'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-mgr-down
   says: 'MGR_DOWN'
   means: no mgr is active; status figures stand still and commands such as `ceph osd df` hang, but I/O goes on
@@ -171,7 +171,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"mgr":{"limits":{"memory":"2Gi"}}}}}''', if: 'if it was OOMKilled and its limit is lower'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mgr":{"count":2}}}''', if: 'if there is only one mgr'}
   seen: '[WRN] MGR_DOWN: no active mgr'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-mgr-module-dependency
   says: 'MGR_MODULE_DEPENDENCY'
   means: an enabled mgr module lacks a library or a setting that it needs in this image
@@ -182,7 +182,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if nobody needs the module and spec.mgr.modules enables it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module disable <module>', if: 'if nobody needs it, and spec.mgr.modules does not enable it'}
   seen: '[WRN] MGR_MODULE_DEPENDENCY: 2 mgr modules have failed dependencies'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-mgr-module-error
   says: 'MGR_MODULE_ERROR'
   means: a mgr module died of an exception and stays dead until the mgr restarts
@@ -192,7 +192,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new', if: 'if the module fails again, for its exception'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'then, to disable it in spec.mgr.modules'}
   seen: '[ERR] MGR_MODULE_ERROR: Module ''balancer'' has failed: …'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-module-crash-dictionary-changed-size-during
   says: 'Module ''crash'' has failed: dictionary changed size during iteration'
   restart_cures: true
@@ -211,7 +211,7 @@ messages:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {reads: 'chronyc tracking', on: '{node}'}
   seen: '[WRN] MON_CLOCK_SKEW: clock skew detected on mon.c'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-mon-disk-big
   says: 'MON_DISK_BIG'
   means: 'a mon''s store has grown beyond mon_data_size_warn, usually because PGs were not clean for a long time'
@@ -219,7 +219,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mon.{mon} compact', if: 'when all PGs are active+clean, for one mon after the other'}
   seen: '[WRN] MON_DISK_BIG: mon a is using a lot of disk space'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-mon-disk-crit
   says: 'MON_DISK_CRIT'
   means: 'free space on the file system that holds a mon''s store has dropped to mon_data_avail_crit or below, where the mon shuts down'
@@ -229,7 +229,7 @@ messages:
   - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
   - {reads: 'du -xh -d 3 /var | sort -h | tail -20', on: '{node}'}
   seen: '[ERR] MON_DISK_CRIT: mon a is very low on available space'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-mon-disk-low
   says: 'MON_DISK_LOW'
   means: 'free space on the file system that holds a mon''s store (dataDirHostPath or its PVC) has dropped to mon_data_avail_warn or below'
@@ -239,7 +239,7 @@ messages:
   - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
   - {reads: 'du -xh -d 3 /var | sort -h | tail -20', on: '{node}'}
   seen: '[WRN] MON_DISK_LOW: mon a is low on available space'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-mon-down
   says: 'MON_DOWN'
   weak: true
@@ -250,7 +250,7 @@ messages:
   - {changes: 'kubectl uncordon {node}', if: 'if its node is cordoned and the work there is over'}
   - {changes: 'firewall-cmd --add-service=ceph-mon && firewall-cmd --permanent --add-service=ceph-mon', on: 'each node with a mon', if: 'if firewalld closes the ports'}
   seen: '[WRN] MON_DOWN: 1/3 mons down, quorum a,b'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-mon-location-not-set
   says: 'MON_LOCATION_NOT_SET'
   lasts: true
@@ -260,14 +260,14 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon set_location {mon} zone=<zone>', if: 'with the zone of its node'}
   - {changes: 'kubectl label node {node} topology.kubernetes.io/zone=<zone>', if: 'if the node lacks the label'}
   seen: '[WRN] MON_LOCATION_NOT_SET: 1 monitor(s) have no location set while in stretch mode'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/MonMap.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonMap.cc
 - id: ceph-mon-netsplit
   says: 'MON_NETSPLIT'
   releases: 'ceph >=20.2.0'
   means: two mons, or two sites, cannot reach each other although both reach the rest
   cure: Repair the network between the two places that the detail names as "Netsplit detected between"; look at routes and firewalls for ports 3300 and 6789 in both directions. The warning clears by itself.
   seen: '[WRN] MON_NETSPLIT: 1 network partition detected'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/HealthMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/HealthMonitor.cc
 - id: ceph-nonexistent-mon-crush-loc-stretch-mode
   says: 'NONEXISTENT_MON_CRUSH_LOC_STRETCH_MODE'
   means: a mon of the stretch cluster stands in a zone that the CRUSH map does not have, so Ceph cannot tell its site
@@ -277,7 +277,7 @@ messages:
   - {changes: 'kubectl label node {node} topology.kubernetes.io/zone=<zone> --overwrite', if: 'if the label is wrong'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.mon.stretchCluster.zones is wrong'}
   seen: '[WRN] NONEXISTENT_MON_CRUSH_LOC_STRETCH_MODE: 1 monitor(s) have nonexistent CRUSH location'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/HealthMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/HealthMonitor.cc
 - id: ceph-nvmeof-gateway-deleting
   says: 'NVMEOF_GATEWAY_DELETING'
   weak: true
@@ -285,7 +285,7 @@ messages:
   cure: 'Wait some minutes. If the warning stays, start a gateway of the same group again, or delete its namespaces, since they have no other place to go.'
   look: ['Pods {ns} app=rook-ceph-nvmeof']
   seen: '[WRN] NVMEOF_GATEWAY_DELETING: 1 gateway(s) are in deleting state; namespaces are automatically balanced across remaining gateways, this should take a few minutes.'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/NVMeofGwMap.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/NVMeofGwMap.cc
 - id: ceph-nvmeof-gateway-down
   says: 'NVMEOF_GATEWAY_DOWN'
   means: an NVMe-oF gateway does not report to the mons, so its clients lose a path
@@ -294,7 +294,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'if it runs but hangs'}
   seen: '[WRN] NVMEOF_GATEWAY_DOWN: 1 gateway(s) are in unavailable state; gateway might be down, try to redeploy.'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-nvmeof-single-gateway
   says: 'NVMEOF_SINGLE_GATEWAY'
   means: a group has only one NVMe-oF gateway, so nothing takes over when it fails
@@ -302,7 +302,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephnvmeofgateway <name> --type merge -p ''{"spec":{"instances":2}}''', if: 'for the one with a single instance'}
   seen: '[WRN] NVMEOF_SINGLE_GATEWAY: 1 group(s) have only 1 nvmeof gateway'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-old-crush-straw-calc-version
   says: 'OLD_CRUSH_STRAW_CALC_VERSION'
   means: the CRUSH map uses an old way to weigh OSDs; nothing is broken
@@ -310,7 +310,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush set-tunable straw_calc_version 1', if: 'at a quiet time'}
   seen: '[WRN] OLD_CRUSH_STRAW_CALC_VERSION: crush map has straw_calc_version=0'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-old-crush-tunables
   says: 'OLD_CRUSH_TUNABLES'
   means: the CRUSH map uses settings of a very old Ceph release
@@ -319,7 +319,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph features'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush tunables optimal', if: 'at a quiet time, if no client is too old'}
   seen: '[WRN] OLD_CRUSH_TUNABLES: crush map has legacy tunables (require firefly, min is hammer)'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pending-creating-pgs
   says: 'PENDING_CREATING_PGS'
   lasts: true
@@ -341,7 +341,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash info <id>', if: 'to read the newest report'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if the daemon runs again and nothing repeats'}
   seen: '[WRN] RECENT_CRASH: 1 daemons have recently crashed'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-recent-mgr-module-crash
   says: 'RECENT_MGR_MODULE_CRASH'
   means: 'a mgr module threw an exception recently (within mgr/crash/warn_recent_interval); the warning stays until the report is archived'
@@ -351,20 +351,20 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if the module works again'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it crashes again and again, to disable it in spec.mgr.modules'}
   seen: '[WRN] RECENT_MGR_MODULE_CRASH: 3 mgr modules have recently crashed'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-recovering-stretch-mode
   says: 'RECOVERING_STRETCH_MODE'
   means: the lost site of the stretch cluster is back, and Ceph brings its data up to date
   cure: Wait until all placement groups are active+clean; the warning then clears by itself. Do not stop nodes of the other site meanwhile.
   seen: '[WRN] RECOVERING_STRETCH_MODE: We are recovering stretch mode buckets, only requiring 1 of 2 buckets to peer'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSDMap.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSDMap.cc
 - id: ceph-stretch-mode-bucket-weight-imbalance
   says: 'STRETCH_MODE_BUCKET_WEIGHT_IMBALANCE'
   lasts: true
   means: 'the two sites of the stretch cluster have OSDs of different total size'
   cure: 'Give both sites the same capacity; bring back OSDs that are missing on the smaller side.'
   seen: '[WRN] STRETCH_MODE_BUCKET_WEIGHT_IMBALANCE: Stretch mode buckets differ in weight by more than 10%'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSDMap.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSDMap.cc
 - id: ceph-telemetry-changed
   says: 'TELEMETRY_CHANGED'
   means: the contents of the telemetry report changed with an upgrade, so sending stopped; nothing is broken
@@ -374,7 +374,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph telemetry on --license sharing-1-0', if: 'to go on sending'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph telemetry off', if: 'to stop'}
   seen: '[WRN] TELEMETRY_CHANGED: Telemetry requires re-opt-in'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-uneven-weights-stretch-mode
   says: 'UNEVEN_WEIGHTS_STRETCH_MODE'
   means: the two sites of the stretch cluster have OSDs of different total size

@@ -15,20 +15,20 @@ messages:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
   seen: '[WRN] BLOCK_DEVICE_STALLED_READ_ALERT: 1 OSD(s) experiencing stalled read'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluefs-low-space
   says: 'BLUEFS_LOW_SPACE'
   means: the database of an OSD is running out of room
   cure: Add OSDs or delete data, so that the disk falls below 85 %. Enlarge the metadata device when you recreate the OSD.
   seen: '[WRN] BLUEFS_LOW_SPACE: 1 OSD(s) have low BlueFS space'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluefs-osd-own-metadata
   says: '] BLUEFS_{what}:'
   weak: true
   means: 'an OSD''s own metadata has too little space'
   cure: Give the OSD a larger metadata device, or recreate it while all PGs are active+clean.
   seen: '[WRN] BLUEFS_AVAILABLE_SPACE: …'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluefs-spillover
   says: 'BLUEFS_SPILLOVER'
   means: the metadata device (DB) of an OSD is full, so its metadata goes to the slow disk; slower, but safe
@@ -37,7 +37,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell osd.{osd} compact'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute BLUEFS_SPILLOVER --sticky', if: 'if it stays and the speed suffices'}
   seen: '[WRN] BLUEFS_SPILLOVER: 1 OSD(s) experiencing BlueFS spillover'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-disk-size-mismatch
   says: 'BLUESTORE_DISK_SIZE_MISMATCH'
   means: an OSD has noted another size than its disk really has; it may crash later
@@ -46,7 +46,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'for one OSD at a time, if the others have room for its data'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'until it agrees'}
   seen: '[WRN] BLUESTORE_DISK_SIZE_MISMATCH: 1 OSD(s) have dangerous mismatch between BlueStore block device and free list sizes'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-fragmentation
   says: 'BLUESTORE_FRAGMENTATION'
   means: the free space of an OSD is split into many small pieces, which slows it down
@@ -54,7 +54,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell "osd.*" bluestore allocator score block'}
   seen: '[WRN] BLUESTORE_FRAGMENTATION: 1 OSD(s)'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-free-fragmentation
   says: 'BLUESTORE_FREE_FRAGMENTATION'
   means: the free space of an OSD is split into many small pieces, which slows it down
@@ -68,7 +68,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global bluestore_warn_on_legacy_statfs false', if: 'to silence it'}
   seen: '[WRN] BLUESTORE_LEGACY_STATFS: 3 OSD(s) reporting legacy (not per-pool) BlueStore stats'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-no-compression
   says: 'BLUESTORE_NO_COMPRESSION'
   means: an OSD cannot load the compression that a pool asks for, as its image lacks the library
@@ -78,7 +78,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the release that runs'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"compression_mode":"none"}}}''', if: 'or, for a CephBlockPool'}
   seen: '[WRN] BLUESTORE_NO_COMPRESSION: 1 OSD(s) have broken BlueStore compression'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-no-per-pg-omap
   says: 'BLUESTORE_NO_PER_PG_OMAP'
   means: an OSD was made before Ceph 16 and keeps its metadata in the old layout; nothing is broken
@@ -86,7 +86,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global bluestore_warn_on_no_per_pg_omap false', if: 'to silence it'}
   seen: '[WRN] BLUESTORE_NO_PER_PG_OMAP: 1 OSD(s) reporting legacy (not per-pg) BlueStore omap'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-no-per-pool-omap
   says: 'BLUESTORE_NO_PER_POOL_OMAP'
   means: an OSD was made before Ceph 15 and keeps its metadata in the old layout; nothing is broken
@@ -94,7 +94,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global bluestore_warn_on_no_per_pool_omap false', if: 'to silence it'}
   seen: '[WRN] BLUESTORE_NO_PER_POOL_OMAP: 1 OSD(s) reporting legacy (not per-pool) BlueStore omap usage stats'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-slow-op-alert
   says: 'BLUESTORE_SLOW_OP_ALERT'
   means: 'an OSD recently had slow accesses to its disk (bluestore_slow_ops_warn_threshold); the warning stays for bluestore_slow_ops_warn_lifetime'
@@ -113,7 +113,7 @@ messages:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
   seen: '[WRN] BLUESTORE_SPURIOUS_READ_ERRORS: 1 OSD(s) have spurious read errors'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-db-device-stalled-read-alert
   says: 'DB_DEVICE_STALLED_READ_ALERT'
   means: 'a read from an OSD''s metadata disk (DB) stalled recently (within bdev_stalled_read_warn_lifetime); the disk may be about to fail'
@@ -122,7 +122,7 @@ messages:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
   seen: '[WRN] DB_DEVICE_STALLED_READ_ALERT: 1 OSD(s) experiencing stalled read in db device of BlueFS'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-device-health
   says: 'DEVICE_HEALTH'
   unless: 'device_health_metrics'
@@ -132,19 +132,19 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'if the other OSDs have room for its data'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'before the disk is taken out'}
   seen: '[WRN] DEVICE_HEALTH: 1 device(s) expected to fail soon'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-device-health-toomany
   says: 'DEVICE_HEALTH_TOOMANY'
   means: so many disks are expected to fail soon that Ceph no longer takes them out by itself
   cure: Add new disks, then replace the failing ones one after the other, each after all PGs are active+clean.
   seen: '[WRN] DEVICE_HEALTH_TOOMANY: Too many daemons are expected to fail soon'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-device-health-use
   says: 'DEVICE_HEALTH_IN_USE'
   means: a disk that is expected to fail was marked out but still holds PGs, as data is moving or has nowhere to go
   cure: Wait while data moves. If nothing moves, make room on other OSDs or add some, then replace the disk.
   seen: '[WRN] DEVICE_HEALTH_IN_USE: 1 daemon(s) expected to fail soon and still contain data'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-backfillfull
   says: 'OSD_BACKFILLFULL'
   means: 'an OSD has reached the cluster''s backfillfull_ratio, so no more data is moved to it and recovery stalls'
@@ -153,7 +153,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', if: 'if only some OSDs are so full and the balancer is off'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}
   seen: '[WRN] OSD_BACKFILLFULL: 1 backfillfull osd(s)'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-down
   says: 'OSD_DOWN'
   unless: 'osd_down_out_interval'
@@ -161,13 +161,13 @@ messages:
   cure: Bring back the pod, disk or node of the OSD. If its pod runs and it is still marked down, repair the cluster network between the nodes. Data moves away after 10 minutes, if there is room.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: '[WRN] OSD_DOWN: 1 osds down'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-filestore
   says: 'OSD_FILESTORE'
   means: an OSD still uses Filestore, which Ceph 18 and newer cannot run
   cure: Replace these OSDs with BlueStore OSDs, one after the other, before the upgrade to Ceph 18. Wait for active+clean between two of them.
   seen: '[WRN] OSD_FILESTORE: 3 OSD(s) are running Filestore'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-flags
   says: 'OSD_FLAGS'
   means: flags such as noout are set for single OSDs or hosts; Rook does that itself while a node is drained
@@ -175,7 +175,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset-group <flag> <host-or-osd>', if: 'if no node is being drained, with the flag and the host or OSD that are named'}
   seen: '[WRN] OSD_FLAGS: 1 OSDs or CRUSH {nodes, device-classes} have {NOUP,NODOWN,NOIN,NOOUT} flags set'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-full
   says: 'OSD_FULL'
   means: 'an OSD has reached the cluster''s full_ratio, so Ceph blocks all writes to the pools that use it'
@@ -189,14 +189,14 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pg_autoscale_mode on', if: 'if other OSDs are far emptier'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.95', if: 'when there is room again (and in the CephCluster, if you raised it there)'}
   seen: '[ERR] OSD_FULL: 1 full osd(s)'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-host-down
   says: 'OSD_HOST_DOWN'
   means: all OSDs of a node are down together, so the node itself or its storage network failed, not single disks
   cure: Bring back the node that the detail names; look at its power, kubelet and network. If its OSD pods run all the same, the storage network of this node is cut.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: '[WRN] OSD_HOST_DOWN: 1 host (2 osds) down'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-nearfull
   says: 'OSD_NEARFULL'
   means: 'an OSD has reached the cluster''s nearfull_ratio; at full_ratio all writes stop'
@@ -205,7 +205,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', if: 'if only some OSDs are so full and the balancer is off'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}
   seen: '[WRN] OSD_NEARFULL: 2 nearfull osd(s)'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-no-down-out-interval
   says: 'OSD_NO_DOWN_OUT_INTERVAL'
   means: mon_osd_down_out_interval is 0, so data of a dead OSD is never copied elsewhere by itself
@@ -213,13 +213,13 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm mon mon_osd_down_out_interval'}
   seen: '[WRN] OSD_NO_DOWN_OUT_INTERVAL: mon a has mon_osd_down_out_interval set to 0'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-no-sortbitwise
   says: 'OSD_NO_SORTBITWISE'
   means: the cluster keeps an order of objects that no release since Luminous supports
   cure: Set the flag.
   seen: '[WRN] OSD_NO_SORTBITWISE: ''sortbitwise'' flag is not set'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-orphan
   says: 'OSD_ORPHAN'
   means: the CRUSH tree still holds an OSD that no longer exists, mostly after a removal that stopped halfway
@@ -227,7 +227,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush rm osd.{osd}', if: 'unless this OSD is to come back'}
   seen: '[WRN] OSD_ORPHAN: 1 osds exist in the crush map but not in the osdmap'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-out-order-full
   says: 'OSD_OUT_OF_ORDER_FULL'
   means: the full ratios are in the wrong order, so writes may stop before the warning comes
@@ -238,7 +238,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-backfillfull-ratio 0.90', if: 'and'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-nearfull-ratio 0.85', if: 'and'}
   seen: '[ERR] OSD_OUT_OF_ORDER_FULL: full ratio(s) out of order'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-rack-down
   says: 'OSD_RACK_DOWN'
   means: all OSDs of a rack are down together, so the rack lost its power or its network
@@ -254,7 +254,7 @@ messages:
   - {changes: 'kubectl -n {ns} scale deployment -l app=rook-ceph-osd --replicas=1', if: 'if they were scaled to 0'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noup', if: 'if the flag is set, and the maintenance is over'}
   seen: '[WRN] OSD_ROOT_DOWN: 1 root (18 osds) down'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-scrub-errors
   says: 'OSD_SCRUB_ERRORS'
   means: a scrub found damaged or differing copies; PG_DAMAGED names the PG
@@ -263,19 +263,19 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG that is named, to see which OSD has the bad copy'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'unless it is recovery_unfound, once no failing disk holds it'}
   seen: '[ERR] OSD_SCRUB_ERRORS: 1 scrub errors'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-slow-ping-time-back
   says: 'OSD_SLOW_PING_TIME_BACK'
   means: OSDs need more than a second to answer each other on the cluster network; packets are lost or a node hangs
   cure: Repair cable, bond, switch port or MTU of the node that stands in every row of the detail. A large ping that fails while a small one works proves an MTU fault. The warning stays up to 15 minutes after the repair.
   seen: '[WRN] OSD_SLOW_PING_TIME_BACK: Slow OSD heartbeats on back (longest 1118.001ms)'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/PGMap.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/PGMap.cc
 - id: ceph-osd-slow-ping-time-front
   says: 'OSD_SLOW_PING_TIME_FRONT'
   means: OSDs need more than a second to answer each other on the public network; packets are lost or a node hangs
   cure: Repair cable, bond, switch port or MTU of the node that stands in every row of the detail, or relieve it if it is overloaded. The warning stays up to 15 minutes after the repair.
   seen: '[WRN] OSD_SLOW_PING_TIME_FRONT: Slow OSD heartbeats on front (longest 1411.203ms)'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/PGMap.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/PGMap.cc
 - id: ceph-osd-too-many-repairs
   says: 'OSD_TOO_MANY_REPAIRS'
   means: 'an OSD had to repair more bad reads from its replicas than mon_osd_warn_num_repaired allows, so its disk may be failing'
@@ -286,7 +286,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph device ls'}
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   seen: '[WRN] OSD_TOO_MANY_REPAIRS: Too many repaired reads on 1 OSDs'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-unreachable
   says: 'OSD_UNREACHABLE'
   releases: 'ceph >=19.2.0, ceph <19.2.3'
@@ -342,7 +342,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has public_network'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd --field-selector spec.nodeName=<node>', if: 'then for one node after the other, each when all PGs are active+clean'}
   seen: '[ERR] OSD_UNREACHABLE: 3 osds(s) are not reachable'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-zone-down
   says: 'OSD_ZONE_DOWN'
   means: all OSDs of a zone are down together, so the zone is lost or cut off
@@ -356,7 +356,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset <flag>', if: 'when the maintenance is over, for each flag that is named (pause for pauserd and pausewr)'}
   seen: '[WRN] OSDMAP_FLAGS: noout flag(s) set'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-slow-ops
   says: 'SLOW_OPS'
   means: 'requests wait longer than osd_op_complaint_time; a slow or dying disk, a hung OSD or the network holds them up'
@@ -365,7 +365,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if this OSD alone is named, and the others with its data are up'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: '[WRN] SLOW_OPS: 12 slow ops, oldest one blocked for 45 sec, daemons [osd.2,osd.3] have slow ops.'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-wal-device-stalled-read-alert
   says: 'WAL_DEVICE_STALLED_READ_ALERT'
   means: 'a read from an OSD''s journal disk (WAL) stalled recently (within bdev_stalled_read_warn_lifetime); the disk may be about to fail'
@@ -374,4 +374,4 @@ messages:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
   seen: '[WRN] WAL_DEVICE_STALLED_READ_ALERT: 1 OSD(s) experiencing stalled read in wal device of BlueFS'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst

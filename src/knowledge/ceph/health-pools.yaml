@@ -6,7 +6,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <cache-pool> target_max_bytes <bytes>', if: 'with a size that its disks hold'}
   seen: '[WRN] CACHE_POOL_NEAR_FULL: 1 cache pools at or near target size'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-cache-pools-missing-hit-sets
   says:
   - 'cache pools are missing hit_sets'
@@ -20,8 +20,8 @@ messages:
   - '[WRN] CACHE_POOL_NO_HIT_SET: 1 cache pools are missing hit_sets'
   - '[WRN] CACHE_POOL_NO_HIT_SET: 1 cache pools are missing hit_sets'
   source:
-  - https://github.com/ceph/ceph/blob/main/src/osd/OSDMap.cc
-  - https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  - https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSDMap.cc
+  - https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-large-omap-objects
   says: 'LARGE_OMAP_OBJECTS'
   means: one object holds very many keys, mostly the index of an S3 bucket with too few shards
@@ -31,7 +31,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket reshard --bucket=<bucket> --num-shards=<count> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'with a shard for every 100000 objects'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg deep-scrub <pg>', if: 'then'}
   seen: '[WRN] LARGE_OMAP_OBJECTS: 1 large omap objects'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-many-objects-per-pg
   says: 'MANY_OBJECTS_PER_PG'
   means: one pool has far more objects per PG than the others, so it has too few PGs
@@ -41,13 +41,13 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_autoscale_mode":"on"}}}''', if: 'when data may move, if spec.parameters sets the mode'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pg_autoscale_mode on', if: 'when data may move'}
   seen: '[WRN] MANY_OBJECTS_PER_PG: 1 pools have many more objects per pg than average'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-object-misplaced
   says: 'OBJECT_MISPLACED'
   means: data is still moving to its new place after a change; all copies exist
   cure: Wait. If the number stands still, look for the flags norebalance and nobackfill and for OSDs that are too full.
   seen: '[WRN] OBJECT_MISPLACED: 120/3000 objects misplaced (4.000%)'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-object-unfound
   says:
   - 'OBJECT_UNFOUND'
@@ -63,16 +63,16 @@ messages:
   - 'log_channel(cluster) log [ERR] : 2.1a missing primary copy of 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:head, unfound'
   - 'log_channel(cluster) log [ERR] : 2.1a has 3 objects unfound and apparently lost'
   source:
-  - https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
-  - https://github.com/ceph/ceph/blob/main/src/osd/PrimaryLogPG.cc
-  - https://github.com/ceph/ceph/blob/main/src/osd/PeeringState.cc
+  - https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
+  - https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PrimaryLogPG.cc
+  - https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PeeringState.cc
 - id: ceph-pg-availability
   says: 'PG_AVAILABILITY'
   means: some data cannot be read or written now, because too few OSDs that hold it are up
   cure: Bring the OSDs that are down back; the PGs then go on by themselves. With all OSDs up, look at the states in the detail; incomplete PGs wait for an OSD that was removed, peering ones for the network.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: '[WRN] PG_AVAILABILITY: Reduced data availability: 4 pgs inactive'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pg-backfill-full
   says: 'PG_BACKFILL_FULL'
   means: 'data cannot move to an OSD that would exceed the cluster''s backfillfull_ratio, so replicas stay missing or misplaced'
@@ -81,7 +81,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', if: 'if only some OSDs are so full and the balancer is off'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}
   seen: '[WRN] PG_BACKFILL_FULL: Low space hindering backfill (add storage if this doesn''t resolve itself): 1 pg backfill_toofull'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pg-damaged
   says: 'PG_DAMAGED'
   means: a scrub found copies of an object that differ, mostly by a disk fault
@@ -90,14 +90,14 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG that is named, to see which OSD has the bad copy'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'unless it is recovery_unfound, once no failing disk holds it'}
   seen: '[ERR] PG_DAMAGED: Possible data damage: 1 pg inconsistent'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pg-degraded
   says: 'PG_DEGRADED'
   means: some data has fewer copies than wanted, because an OSD is down or there are fewer hosts than copies
   cure: Wait while data recovers, if the numbers fall. If they stand still, bring back the OSDs that are down, or add hosts; a pool of size 3 with failureDomain host needs three hosts with OSDs.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: '[WRN] PG_DEGRADED: Degraded data redundancy: 24/72 objects degraded (33.333%), 8 pgs degraded, 8 pgs undersized'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pg-not-deep-scrubbed
   says: 'PG_NOT_DEEP_SCRUBBED'
   means: deep scrubs do not keep up, because OSDs are busy, PGs are not clean or scrubs are switched off
@@ -108,7 +108,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nodeep-scrub', if: 'if the flag is set, and the maintenance is over'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global osd_deep_scrub_interval 1814400', if: 'on slow disks, for three weeks'}
   seen: '[WRN] PG_NOT_DEEP_SCRUBBED: 12 pgs not deep-scrubbed in time'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pg-not-deep-scrubbed-flag-nodeep-scrub
   says: 'PG_NOT_DEEP_SCRUBBED:'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nodeep-scrub']
@@ -117,7 +117,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nodeep-scrub', if: 'when the maintenance is over'}
   seen: '[WRN] PG_NOT_DEEP_SCRUBBED: 12 pgs not deep-scrubbed in time'
-  source: 'https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst'
+  source: 'https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst'
 - id: ceph-pg-not-scrubbed
   says: 'PG_NOT_SCRUBBED'
   means: scrubs do not keep up, because OSDs are busy, PGs are not clean or scrubs are switched off
@@ -126,7 +126,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noscrub', if: 'if the flag is set, and the maintenance is over'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nodeep-scrub', if: 'likewise'}
   seen: '[WRN] PG_NOT_SCRUBBED: 12 pgs not scrubbed in time'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pg-not-scrubbed-flag-noscrub-set
   says: 'PG_NOT_SCRUBBED:'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has noscrub']
@@ -135,7 +135,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noscrub', if: 'when the maintenance is over'}
   seen: '[WRN] PG_NOT_SCRUBBED: 12 pgs not scrubbed in time'
-  source: 'https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst'
+  source: 'https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst'
 - id: ceph-pg-recovery-full
   says: 'PG_RECOVERY_FULL'
   means: recovery stands still, because an OSD that should take data is full
@@ -146,7 +146,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.96', if: 'as a stopgap'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.95', if: 'when there is room again'}
   seen: '[ERR] PG_RECOVERY_FULL: Full OSDs blocking recovery: 1 pg recovery_toofull'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pg-slow-snap-trimming
   says: 'PG_SLOW_SNAP_TRIMMING'
   means: space of deleted snapshots is freed more slowly than snapshots are deleted
@@ -154,7 +154,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nosnaptrim', if: 'if the flag is set, and the maintenance is over'}
   seen: '[WRN] PG_SLOW_SNAP_TRIMMING: snap trim queue for 4 pg(s) >= 32768 (mon_osd_snap_trim_queue_warn_on)'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pg-slow-snap-trimming-flag-nosnaptrim-set
   says: 'PG_SLOW_SNAP_TRIMMING:'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nosnaptrim']
@@ -163,7 +163,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nosnaptrim', if: 'when the maintenance is over'}
   seen: '[WRN] PG_SLOW_SNAP_TRIMMING: snap trim queue for 4 pg(s) >= 32768 (mon_osd_snap_trim_queue_warn_on)'
-  source: 'https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst'
+  source: 'https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst'
 - id: ceph-pool-app-not-enabled
   says: 'POOL_APP_NOT_ENABLED'
   means: a pool has no tag that says who uses it (rbd, cephfs, rgw); mostly a pool that was made by hand
@@ -172,7 +172,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool application enable {pool} <application>', if: 'for a pool made by hand, with rbd, cephfs or rgw'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"application":"rbd"}}''', if: 'for a CephBlockPool that holds volumes'}
   seen: '[WRN] POOL_APP_NOT_ENABLED: 1 pool(s) do not have an application enabled'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pool-backfillfull
   says: 'POOL_BACKFILLFULL'
   means: 'an OSD that a pool uses has reached the cluster''s backfillfull_ratio, so the pool''s data cannot be moved or recovered there'
@@ -181,7 +181,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', if: 'if only some OSDs are so full and the balancer is off'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}
   seen: '[WRN] POOL_BACKFILLFULL: 3 pool(s) backfillfull'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSDMap.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSDMap.cc
 - id: ceph-pool-full
   says: 'POOL_FULL'
   means: a pool reached its quota, or the OSDs below it are full; writes to it hang
@@ -190,7 +190,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'if it has run out of quota, to raise spec.quotas'}
   seen: '[WRN] POOL_FULL: 1 pool(s) full'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSDMap.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSDMap.cc
 - id: ceph-pool-near-full
   says: 'POOL_NEAR_FULL'
   unless: 'CACHE_POOL_NEAR_FULL'
@@ -200,7 +200,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}'}
   seen: '[WRN] POOL_NEAR_FULL: 1 pools near full'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pool-nearfull
   says: 'POOL_NEARFULL'
   means: 'an OSD that a pool uses has reached the cluster''s nearfull_ratio; at full_ratio writes to the pool stop'
@@ -209,7 +209,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', if: 'if only some OSDs are so full and the balancer is off'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}
   seen: '[WRN] POOL_NEARFULL: 3 pool(s) nearfull'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSDMap.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSDMap.cc
 - id: ceph-pool-no-redundancy
   says: 'POOL_NO_REDUNDANCY'
   means: a pool keeps one copy only; the loss of one disk loses data
@@ -218,7 +218,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool, with three hosts or more'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute POOL_NO_REDUNDANCY --sticky', if: 'for a test cluster'}
   seen: '[WRN] POOL_NO_REDUNDANCY: 1 pool(s) have no replicas configured'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSDMap.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSDMap.cc
 - id: ceph-pool-pg-num-not-power-two
   says: 'POOL_PG_NUM_NOT_POWER_OF_TWO'
   means: a pool has a number of PGs that is no power of two, so data is spread a little unevenly
@@ -228,7 +228,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_num":"<power-of-two>"}}}''', if: 'if spec.parameters sets pg_num'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pg_autoscale_mode on', if: 'otherwise'}
   seen: '[WRN] POOL_PG_NUM_NOT_POWER_OF_TWO: 1 pool(s) have non-power-of-two pg_num'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pool-target-size-bytes-overcommitted
   says: 'POOL_TARGET_SIZE_BYTES_OVERCOMMITTED'
   means: the sizes that the pools are expected to reach exceed the cluster's capacity; only the autoscaler uses them
@@ -238,7 +238,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"target_size_bytes":"0"}}}''', if: 'if spec.parameters sets it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} target_size_bytes 0'}
   seen: '[WRN] POOL_TARGET_SIZE_BYTES_OVERCOMMITTED: 1 subtrees have overcommitted pool target_size_bytes'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pool-target-size-bytes-ratio
   says: 'POOL_HAS_TARGET_SIZE_BYTES_AND_RATIO'
   means: a pool has both target_size_bytes and target_size_ratio; the ratio wins
@@ -248,7 +248,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"target_size_bytes":"0"}}}''', if: 'if spec.parameters sets it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} target_size_bytes 0'}
   seen: '[WRN] POOL_HAS_TARGET_SIZE_BYTES_AND_RATIO: 1 pools have both target_size_bytes and target_size_ratio set'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pool-too-few-pgs
   says: 'POOL_TOO_FEW_PGS'
   means: a pool has too few PGs for its data, and its autoscaler may only warn
@@ -258,7 +258,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_autoscale_mode":"on"}}}''', if: 'when data may move, if spec.parameters sets the mode'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pg_autoscale_mode on', if: 'when data may move'}
   seen: '[WRN] POOL_TOO_FEW_PGS: 1 pools have too few placement groups'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pool-too-many-pgs
   says: 'POOL_TOO_MANY_PGS'
   means: a pool has more PGs than its data needs, and its autoscaler may only warn
@@ -268,7 +268,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_autoscale_mode":"on"}}}''', if: 'when data may move, if spec.parameters sets the mode'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pg_autoscale_mode on', if: 'when data may move'}
   seen: '[WRN] POOL_TOO_MANY_PGS: 1 pools have too many placement groups'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-smaller-pgp-num
   says: 'SMALLER_PGP_NUM'
   means: a pool was split into more PGs, but its data was not spread over them
@@ -276,7 +276,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pgp_num <count>', if: 'with the pg_num of the pool'}
   seen: '[WRN] SMALLER_PGP_NUM: 1 pools have pg_num > pgp_num'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-too-few-osds
   says: 'TOO_FEW_OSDS'
   means: there are fewer OSDs than copies wanted; in a new cluster the prepare jobs found no usable disk
@@ -286,7 +286,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when spec.storage selects empty disks'}
   seen: '[WRN] TOO_FEW_OSDS: OSD count 0 < osd_pool_default_size 3'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-too-few-pgs
   says: 'TOO_FEW_PGS'
   unless: 'POOL_TOO_FEW_PGS'
@@ -295,7 +295,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <pool> bulk true', if: 'for the pool that will grow large'}
   seen: '[WRN] TOO_FEW_PGS: too few PGs per OSD (1 < min 30)'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-too-many-pgs
   says: 'TOO_MANY_PGS'
   unless: 'POOL_TOO_MANY_PGS'
@@ -307,4 +307,4 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <pool> pg_num <count>', if: 'for a pool with more PGs than it needs, unless spec.parameters sets them'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool autoscale-status'}
   seen: '[WRN] TOO_MANY_PGS: too many PGs per OSD (288 > max 250)'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst

@@ -112,7 +112,7 @@ messages:
   - {reads: 'lsblk {device}; dmsetup ls --tree', on: '{node}'}
   - {disrupts: 'vgchange -an <group>', on: '{node}', if: 'if a volume group holds it that no needed OSD uses'}
   seen: 'RuntimeError: could not complete wipefs on device: /dev/sdc'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/devices/lvm/zap.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/devices/lvm/zap.py
 - id: ceph-could-not-find-bluestore-osd-activate
   says: 'could not find a bluestore OSD to activate'
   lasts: true
@@ -120,7 +120,7 @@ messages:
   cure: 'Look with "lvs -o lv_tags" on the node. If the disk is missing there, it is not connected or its volume group is not active. If only the labels are gone, the data may be whole: let nobody format it, and compare the fsid with "ceph-bluestore-tool show-label".'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'RuntimeError: could not find a bluestore OSD to activate'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/objectstore/lvm.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/objectstore/lvm.py
 - id: ceph-could-not-find-fsid
   says: 'could not find {osd} with {...}fsid'
   in: [rook-ceph-osd]
@@ -142,7 +142,7 @@ messages:
   - {reads: 'lvs -o lv_name,vg_name,lv_uuid,lv_tags', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when that disk is back'}
   seen: 'RuntimeError: could not find db with uuid 1ea4333d-f1c4-4e2f-8c25-7461efaaa4b0'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/objectstore/lvm.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/objectstore/lvm.py
 - id: ceph-device-excluded-filter
   says: 'Device {device} excluded by a filter'
   lasts: true
@@ -162,7 +162,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'Exception: Device lists are not disjoint'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/devices/lvm/batch.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/devices/lvm/batch.py
 - id: ceph-device-md-component
   says: 'device is an md component'
   lasts: true
@@ -224,7 +224,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {reads: 'vgs', on: '{node}'}
   seen: '2 fast allocations != 4 num_osds'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/devices/lvm/batch.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/devices/lvm/batch.py
 - id: ceph-gpt-headers-found-they-must-removed
   says: 'GPT headers found, they must be removed on: {device}'
   means: '{device} has a partition table, and ceph-volume puts logical volumes only on disks without one'
@@ -271,7 +271,7 @@ messages:
   run:
   - {reads: 'lvs -o lv_name,vg_name,lv_tags,devices', on: '{node}'}
   seen: 'RuntimeError: Filters {''lv_tags'': ''ceph.osd_id=1''} matched more than 1 LV present on this host.'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/api/lvm.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/api/lvm.py
 - id: ceph-runtimeerror-skipping-already-prepared
   says: 'RuntimeError: skipping {volume}, it is already prepared'
   lasts: true

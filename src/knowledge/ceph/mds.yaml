@@ -5,7 +5,7 @@ messages:
   means: 'the filesystem is still served, so it cannot be removed'
   cure: 'Let Rook do it: delete the CephFilesystem, once no volume of it is needed. It stops the MDS itself. If you must do it by hand, `ceph fs fail` comes first; removing the filesystem destroys its files.'
   seen: 'Error EINVAL: all MDS daemons must be inactive/failed before removing filesystem. See `ceph fs fail`.'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/FSCommands.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-assert-journaler-readable
   says: 'ceph_assert(journaler->is_readable()'
   in: [rook-ceph-mds]
@@ -24,7 +24,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start / recursive', if: 'if many such lines come'}
   seen: 'log_channel(cluster) log [ERR] : bad backtrace on directory inode 0x10000000b1c'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/CInode.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/CInode.cc
 - id: ceph-bind-any-port-range-cannot-assign-requested
   says: 'unable to bind to {address} on any port in range {...}Cannot assign requested address'
   in: [rook-ceph-osd, rook-ceph-mgr, rook-ceph-mds]
@@ -35,7 +35,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}'}
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the message stays, to take public_addr and cluster_addr out'}
   seen: 'Processor -- bind unable to bind to v2:192.168.1.5:0/0 on any port in range 6800-7568: (99) Cannot assign requested address'
-  source: https://github.com/ceph/ceph/blob/main/src/msg/async/AsyncMessenger.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/msg/async/AsyncMessenger.cc
 - id: ceph-blocklisted-fenced-respawning
   says: 'blocklisted (fenced), respawning'
   in: [rook-ceph-mds]
@@ -44,7 +44,7 @@ messages:
   cure: 'It starts again by itself as a standby. If this repeats, find what made it silent: too little CPU or memory, a cache far above its limit, or a cut network to the mons.'
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   seen: 'mds.0.27 handle_write_error: we have been blocklisted (fenced), respawning...'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDSRank.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDSRank.cc
 - id: ceph-caught-signal-segmentation-fault-before-19-2-5
   says: 'Caught signal (Segmentation fault)'
   in: [rook-ceph-mds]
@@ -77,7 +77,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if it was throttled or near its limit'}
   seen: mds.myfs-a Map removed me [mds.myfs-a{0:4123} state up:active seq 1021 laggy since 2025-03-01T08:00:00.000000+0000 addr [v2:10.0.0.5:6800/1,v1:10.0.0.5:6801/1]] from cluster; respawning! See cluster/monitor logs for details.
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDSDaemon.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDSDaemon.cc
 - id: ceph-corrupt-dentry-dir-frag
   says: 'Corrupt dentry ''{...}'' in dir frag'
   lasts: true
@@ -86,7 +86,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 damage ls'}
   seen: 'log_channel(cluster) log [WRN] : Corrupt dentry ''report.pdf'' in dir frag 0x10000000b1c: End of buffer [buffer:2](/volumes/csi)'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/CDir.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/CDir.cc
 - id: ceph-corrupt-journal-event
   says: corrupt journal event at
   lasts: true
@@ -98,7 +98,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'otherwise, before any repair, with the affected rank'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar', if: 'then, as the toolbox keeps no files'}
   seen: 'log_channel(cluster) log [ERR] : corrupt journal event at 4194304~1021 / 8388608'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDLog.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDLog.cc
 - id: ceph-decode-error-read-pos
   says: 'Decode error at read_pos='
   in: [rook-ceph-mds]
@@ -112,7 +112,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar', if: 'then, as the toolbox keeps no files'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} joinable true', if: 'then'}
   seen: 'mds.0.purge_queue _consume: Decode error at read_pos=0x1a2b3c'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/cephfs-journal-tool.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/cephfs-journal-tool.rst
 - id: ceph-does-mds-daemon-require-upgrade
   says: does this MDS daemon require upgrade?
   lasts: true
@@ -122,7 +122,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest release that ran here'}
   seen: mds.0.log Journal 0x200 is in unknown format 2, does this MDS daemon require upgrade?
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDLog.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDLog.cc
 - id: ceph-error-failed-authenticate-13
   says: 'ERROR: failed to authenticate: (13)'
   in: [rook-ceph-mds]
@@ -133,7 +133,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the operator has written the keyring'}
   seen: 'mds.myfs-a ERROR: failed to authenticate: (13) Permission denied'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDSDaemon.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDSDaemon.cc
 - id: ceph-error-reading-table-object
   says: 'error reading table object ''{table}'''
   lasts: true
@@ -142,7 +142,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'when all PGs of the metadata pool are active+clean and nothing is unfound, with the affected rank'}
   seen: 'log_channel(cluster) log [ERR] : error reading table object ''mds0_inotable'' -2 ((2) No such file or directory)'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDSTable.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDSTable.cc
 - id: ceph-error-recovering-journal
   says: 'Error recovering journal {journal}:'
   lasts: true
@@ -153,7 +153,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'if the journal itself is damaged, before any repair'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar', if: 'then, as the toolbox keeps no files'}
   seen: 'log_channel(cluster) log [ERR] : Error recovering journal 0x200: (5) Input/output error'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDLog.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDLog.cc
 - id: ceph-failed-ceph-assert-header-set-empty
   says: 'FAILED ceph_assert(header || !_set.empty()'
   in: [rook-ceph-mds]
@@ -200,7 +200,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'when the PGs of the metadata pool are well, with the affected rank'}
   seen: 'mds.0.damage Damage to fragment * of ino 0x1 is fatal because it is a system directory for this rank'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/DamageTable.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/DamageTable.cc
 - id: ceph-found-duplicate-series-match-group-fs-id
   says: 'found duplicate series for the match group {...}fs_id="-1"'
   releases: 'ceph <20.2.2'
@@ -227,7 +227,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the metadata pool takes writes again'}
   seen: 'mds.0.purge_queue operator(): going readonly because internal IO failed: No space left on device'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/PurgeQueue.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/PurgeQueue.cc
 - id: ceph-health-warnings-could-extend-recovery-mds-trim
   says: 'health warnings which could extend recovery: MDS_TRIM or MDS_CACHE_OVERSIZED'
   lasts: true
@@ -246,7 +246,7 @@ messages:
   cure: 'Get the second MDS to run: Rook makes two for each activeCount, and they mostly need different nodes. If a pod is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise the memory limit in spec.metadataServer.resources. The update goes on once it is there.'
   look: ['Pods {ns} app=rook-ceph-mds']
   seen: 'deployment rook-ceph-mds-myfs-a cannot be stopped. . Error EBUSY: insufficent standby MDS daemons to stop active gids 4242 and/or standby gids : exit status 16'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/MDSMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MDSMonitor.cc
 - id: ceph-journaler-got-error
   says: 'journaler got error -'
   in: [rook-ceph-mds]
@@ -258,7 +258,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'if it still fails, before anything else, with the affected rank'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar', if: 'then, as the toolbox keeps no files'}
   seen: 'mds.0.log _replay journaler got error -22, aborting'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDLog.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDLog.cc
 - id: ceph-loading-mds-rank-2-no-such-file
   says: 'Error loading MDS rank {rank}: (2) No such file or directory'
   lasts: true
@@ -267,7 +267,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:{rank}', if: 'when all PGs of the metadata pool are active+clean and nothing is unfound'}
   seen: 'log_channel(cluster) log [ERR] : Error loading MDS rank 0: (2) No such file or directory'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDSRank.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDSRank.cc
 - id: ceph-mds-hung
   says: 'ceph: {...}mds{rank} hung'
   weak: true
@@ -291,7 +291,7 @@ messages:
   cure: 'Harmless if it happens once. If it repeats, look at the load and the disks of the monitors and at the network of {node}; after 15 seconds without an answer another MDS takes over.'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'mds.beacon.myfs-a missed beacon ack from the monitors'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/Beacon.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Beacon.cc
 - id: ceph-missing-journal-object
   says: missing journal object
   lasts: true
@@ -302,7 +302,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'if the journal itself is damaged, before any repair'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar', if: 'then, as the toolbox keeps no files'}
   seen: 'log_channel(cluster) log [ERR] : missing journal object'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDLog.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDLog.cc
 - id: ceph-newly-corrupt-dentry-committed
   says: 'newly corrupt dentry to be committed'
   in: [rook-ceph-mds]
@@ -322,7 +322,7 @@ messages:
   cure: Bring the MDS to the release that the mons run. If its Deployment still has the old image, repair what holds up the upgrade; the MDS follow after mons, mgr and OSDs.
   look: ['CephCluster spec.cephVersion.image', 'Pods {ns} app=rook-ceph-mds']
   seen: mds.myfs-a handle_mds_map mdsmap compatset compat={},rocompat={},incompat={1=base v0.20} not writeable with daemon features compat={},rocompat={},incompat={1=base v0.20}, killing myself
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDSDaemon.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDSDaemon.cc
 - id: ceph-object-missing-disk-some-files-may-lost
   says: 'object missing on disk; some files may be lost'
   lasts: true
@@ -331,7 +331,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 damage ls'}
   seen: 'log_channel(cluster) log [ERR] : dir 0x10000000abc object missing on disk; some files may be lost (/volumes/csi/x)'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/CDir.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/CDir.cc
 - id: ceph-one-more-file-system-health-warnings-present
   says: 'One or more file system health warnings are present. Modifying'
   lasts: true
@@ -347,7 +347,7 @@ messages:
   means: 'pool {pool} still belongs to a filesystem, so Ceph does not delete it'
   cure: 'Delete the CephFilesystem first if its files are no longer needed. To take only a data pool out, move the files that lie in it, then run "ceph fs rm_data_pool"; the first data pool can never be removed.'
   seen: 'Error EBUSY: pool ''myfs-data0'' is in use by CephFS'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-reason-disk-quota-exceeded
   says: 'reason -> Disk quota exceeded'
   lasts: true
@@ -368,7 +368,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"activeStandby":false}}}''', if: 'if it repeats and a cold standby will do'}
   seen: 'mds.1.0 boot_start encountered an error CEPHFS_EAGAIN, respawning since we fell behind journal'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDSRank.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDSRank.cc
 - id: ceph-snap-too-many-links
   says: '.snap{...}Too many links'
   lasts: true
@@ -378,7 +378,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_max_snaps_per_dir 150', if: 'if more are wanted, and it is lower'}
   seen: 'error in mkdir /volumes/csi/csi-vol-1/.snap/csi-snap-101: Too many links [Errno 31]'
-  source: https://github.com/ceph/ceph/blob/main/src/common/options/mds.yaml.in
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/options/mds.yaml.in
 - id: ceph-unhandled-error-shutting-down
   says: 'unhandled error {...} shutting down'
   in: [rook-ceph-mds]
@@ -386,7 +386,7 @@ messages:
   cure: 'With "No space left" free space or add OSDs. With a blocked client or a time-out get all PGs of the metadata pool active; the MDS then starts again by itself. The journal is whole.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'mds.0.log  unhandled error (28) No space left on device, shutting down...'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDLog.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDLog.cc
 - id: ceph-unhandled-journal-write-error-mds-rank
   says: 'Unhandled journal write error on MDS rank {rank}:'
   lasts: true
@@ -395,7 +395,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:{rank}', if: 'when the metadata pool takes writes again'}
   seen: 'log_channel(cluster) log [ERR] : Unhandled journal write error on MDS rank 0: (28) No space left on device, shutting down.'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDLog.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDLog.cc
 - id: ceph-unhandled-write-error-force-readonly
   says: 'unhandled write error {...}force readonly'
   in: [rook-ceph-mds]
@@ -405,7 +405,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'when the pool takes writes again, with the affected rank'}
   seen: 'mds.0.412 unhandled write error (28) No space left on device, force readonly...'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/MDSRank.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDSRank.cc
 - id: ceph-unknown-cap-type
   says: 'unknown cap type ''{type}'''
   lasts: true
@@ -414,7 +414,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'for a CephClient, to correct spec.caps'}
   seen: 'Error EINVAL: unknown cap type ''rgw'''
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/AuthMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-unmatched-fragstat
   says: 'unmatched fragstat'
   weak: true
@@ -423,7 +423,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start / recursive,repair', if: 'while little is written'}
   seen: 'log_channel(cluster) log [ERR] : unmatched fragstat on 0x10000000b1c, inode has f(v2 m2024-05-01 3=3+0), dirfrags have f(v0 m2024-05-01 2=2+0)'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/CInode.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/CInode.cc
 - id: ceph-unmatched-rstat
   says:
   - 'unmatched rstat'
@@ -437,8 +437,8 @@ messages:
   - 'log_channel(cluster) log [ERR] : unmatched rstat rbytes on single dirfrag 0x10000000abc, inode has n(v5 b12), dirfrag has n(v5 b11)'
   - 'log_channel(cluster) log [ERR] : bad/negative dir size on 0x10000000abc f(v5 m2025-03-01 -1=-1+0)'
   source:
-  - https://github.com/ceph/ceph/blob/main/src/mds/MDCache.cc
-  - https://github.com/ceph/ceph/blob/main/src/mds/CInode.cc
+  - https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDCache.cc
+  - https://github.com/ceph/ceph/blob/v20.2.4/src/mds/CInode.cc
 - id: ceph-use-erasure-coded-pools-cephfs-metadata-not-permitted
   says: 'Use of erasure-coded pools for CephFS metadata is not permitted'
   lasts: true

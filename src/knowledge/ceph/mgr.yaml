@@ -8,7 +8,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'Error ENOENT: all mgr daemons do not support module ''diskprediction_cloud'', pass --force to force enablement'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/MgrMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MgrMonitor.cc
 - id: ceph-all-mgr-daemons-do-not-support-module-since-20-2
   says: 'all mgr daemons do not support module ''restful'''
   releases: 'ceph >=20.2.0'
@@ -41,7 +41,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the monitors have quorum'}
   seen: 'mgr init Authentication failed, did you specify a mgr ID with a valid keyring?'
-  source: https://github.com/ceph/ceph/blob/main/src/mgr/MgrStandby.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/MgrStandby.cc
 - id: ceph-cannot-reach-kubernetes-api-403
   says: 'Cannot reach Kubernetes API: (403)'
   lasts: true
@@ -50,7 +50,7 @@ messages:
   run:
   - {changes: 'kubectl apply -f common.yaml', if: 'without Helm, with the file of your Rook release and namespace'}
   seen: 'Available: No (Cannot reach Kubernetes API: (403) Reason: Forbidden'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/rook/module.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/rook/module.py
 - id: ceph-caught-signal-segmentation-fault
   says: 'Caught signal (Segmentation fault)'
   in: [rook-ceph-mgr]
@@ -71,20 +71,20 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephfilesystem <name>', if: 'for the pools of each filesystem'}
   - {changes: 'kubectl -n {ns} edit cephobjectstore <name>', if: 'for those of each object store'}
   seen: '[pg_autoscaler WARNING root] pool 1 contains an overlapping root -1... skipping scaling'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/pg_autoscaler/module.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/pg_autoscaler/module.py
 - id: ceph-does-your-client-key-mgr-caps
   says: 'does your client key have mgr caps?'
   means: the cephx user may not ask the mgr; that is so for the restricted user of an external cluster
   cure: Ask with the admin user of the providing cluster. If the user needs it, add mgr caps to it there with `ceph auth caps`, and repeat its other caps, since that command replaces them all.
   seen: 'Error EACCES: access denied: does your client key have mgr caps? See http://docs.ceph.com/en/latest/mgr/administrator/#client-authentication'
-  source: https://github.com/ceph/ceph/blob/main/src/mgr/DaemonServer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/DaemonServer.cc
 - id: ceph-failed-not-found-unloadable
   says: 'has failed: Not found or unloadable'
   means: 'the mons expect a mgr module that the image of the mgr does not have, as during an upgrade or with an image that was built without it'
   cure: 'Finish the upgrade, so that mons and mgrs run the same release. If they do, read the beginning of the log of the mgr: it tells why the module was not loaded.'
   look: ['CephCluster spec.cephVersion.image', 'Pods {ns} app=rook-ceph-mgr']
   seen: 'Module ''rbd_support'' has failed: Not found or unloadable'
-  source: https://github.com/ceph/ceph/blob/main/src/mgr/PyModuleRegistry.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/PyModuleRegistry.cc
 - id: ceph-find-further-optimization-pool-pg-num-decreasing
   says: 'Unable to find further optimization, or pool(s) pg_num is decreasing, or distribution is already perfect'
   weak: true
@@ -93,7 +93,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool <name>', if: 'if OSDs are still filled unevenly, to raise spec.replicated.targetSizeRatio of the fullest pool'}
   seen: 'Unable to find further optimization, or pool(s) pg_num is decreasing, or distribution is already perfect'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/balancer/module.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/balancer/module.py
 - id: ceph-fs-not-found
   says: 'FS ''{fs}'' not found'
   lasts: true
@@ -104,7 +104,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the corrected file'}
   seen: 'rpc error: code = Internal desc = rados: ret=-2, No such file or directory: "FS ''myfs'' not found"'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/mgr_util.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mgr_util.py
 - id: ceph-host-list-label-not-supported-rook
   says: 'Host list or label is not supported by rook'
   lasts: true
@@ -114,14 +114,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'Host list or label is not supported by rook.'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/rook/module.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/rook/module.py
 - id: ceph-inactive-try-again-later
   says: 'are inactive; try again later'
   means: 'the balancer moves no data while some PGs serve nobody'
   cure: 'Repair the inactive PGs; the balancer then goes on by itself.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'Some PGs (0.015625) are inactive; try again later'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/balancer/module.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/balancer/module.py
 - id: ceph-key-error-exporter
   says: 'KeyError: ''exporter'''
   releases: ceph <18.0.0
@@ -145,7 +145,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest release that ran here'}
   seen: 'Module ''devicehealth'' has failed: main.db version is newer (2) than module (1)'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/mgr_module.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mgr_module.py
 - id: ceph-mgr-module-rook-crashed
   says: mgr module rook crashed
   releases: ceph >=20.2.2, ceph <20.2.5
@@ -176,7 +176,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'Error EINVAL: module ''pg_autoscaler'' cannot be disabled (always-on)'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/MgrMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MgrMonitor.cc
 - id: ceph-module-devicehealth-failed
   says: 'Module ''devicehealth'' has failed'
   means: the mgr could not reach its small database in the pool .mgr, mostly as the pool's PGs were inactive for a while
@@ -200,7 +200,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'if it stays, and the PGs of the pool .mgr are active'}
   seen: 'Error ETIMEDOUT: Module ''volumes'' did not initialize in time (required by command ''fs volume ls''): see https://docs.ceph.com/en/latest/rados/operations/health-checks/#mgr-module-error for troubleshooting tips.'
-  source: https://github.com/ceph/ceph/blob/main/src/mgr/DaemonServer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/DaemonServer.cc
 - id: ceph-module-failed-dependency-no-named
   says: 'Module ''{module}'' has failed dependency: No module named ''{library}'''
   lasts: true
@@ -212,7 +212,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if nobody needs {module} and spec.mgr.modules enables it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module disable {module}', if: 'if nobody needs it, and spec.mgr.modules does not enable it'}
   seen: 'Module ''restful'' has failed dependency: No module named ''pecan'''
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-module-failed-load-cannot-handle-commands
   says: 'Module ''{module}'' failed to load and cannot handle commands'
   lasts: true
@@ -222,7 +222,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the release that runs'}
   seen: 'Error EIO: Module ''devicehealth'' failed to load and cannot handle commands: Not found or unloadable'
-  source: https://github.com/ceph/ceph/blob/main/src/mgr/DaemonServer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/DaemonServer.cc
 - id: ceph-module-not-enabled-loaded-required-command
   says: Module '{module}' is not enabled/loaded (required by command
   weak: true
@@ -241,7 +241,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'only for those pages of the dashboard, to enable rook in spec.mgr.modules'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph orch set backend rook', if: 'when the module runs'}
   seen: 'Error ENOENT: No orchestrator configured (try `ceph orch set backend`)'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/orchestrator/_interface.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/orchestrator/_interface.py
 - id: ceph-no-socket-could-created-errno-13-permission
   says: No socket could be created -- {...}[Errno 13] Permission denied
   lasts: true
@@ -291,7 +291,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mgr mgr/rook/storage_class <class>', if: 'if OSDs shall be made from the dashboard'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'otherwise, to set enabled to false for rook in spec.mgr.modules'}
   seen: 'No storage class exists matching configured Rook orchestrator storage class which currently is <local>. This storage class can be set in ceph config (mgr/rook/storage_class)'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/rook/rook_cluster.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/rook/rook_cluster.py
 - id: ceph-no-storage-class-exists-matching-name-provided
   says: No storage class exists matching name provided in ceph config at mgr/rook/storage_class
   lasts: true
@@ -311,7 +311,7 @@ messages:
   cure: 'Bring up the OSDs first; the mgr then creates the pool by itself.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: '[devicehealth WARNING root] not enough osds to create mgr pool'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/mgr_module.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mgr_module.py
 - id: ceph-not-sending-pg-status-monitor-yet-waiting
   says: 'Not sending PG status to monitor yet, waiting for OSDs'
   in: [rook-ceph-mgr]
@@ -330,7 +330,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'The Rook orchestrator only supports a host_pattern of * for placements'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/rook/rook_cluster.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/rook/rook_cluster.py
 - id: ceph-oomkilled-in-mgr
   says: 'OOMKilled'
   in: [rook-ceph-mgr]
@@ -364,7 +364,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {osd}', if: 'when all PGs are active+clean'}
   seen: 'Error EBUSY: OSD(s) 3 last reported they still store some PG data, and not all PGs are active+clean; we cannot be sure they aren''t still needed.'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mgr/DaemonServer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/DaemonServer.cc
 - id: ceph-osd-pool-create-no-suitable-crush-rule
   says: 'osd pool create failed: No suitable CRUSH rule exists'
   means: Ceph wants to make a pool, mostly .mgr, and the default CRUSH rule for that was deleted or does not fit
@@ -394,7 +394,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg map {pg}'}
   seen: 'Error EAGAIN: pg 2.1f has no primary osd'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mgr/DaemonServer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/DaemonServer.cc
 - id: ceph-pg-num-adjustment-failed
   says: 'pg_num adjustment on {pool} to {count} failed'
   weak: true
@@ -402,7 +402,7 @@ messages:
   cure: 'If the line speaks of mon_max_pg_per_osd, there are too many pools for these OSDs: add OSDs or delete pools that nobody needs. Otherwise do what the reason says.'
   look: ['Setting mon_max_pg_per_osd']
   seen: 'mgr[pg_autoscaler] pg_num adjustment on replicapool to 128 failed: (-34, '''', ''pool id 3 pg_num 128 size 3 for this pool would result in 262 cumulative PGs per OSD'')'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/pg_autoscaler/module.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/pg_autoscaler/module.py
 - id: ceph-pgs-currently-mapped-them
   says: 'pgs currently mapped to them'
   means: 'this OSD still holds data of the placement groups that are named, so it may not be destroyed yet'
@@ -411,14 +411,14 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.<id>', if: 'with the OSD that is to go'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.<id>', if: 'until it agrees'}
   seen: 'Error EBUSY: OSD(s) 3 have 40 pgs currently mapped to them.'
-  source: https://github.com/ceph/ceph/blob/main/src/mgr/DaemonServer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/DaemonServer.cc
 - id: ceph-pgs-unknown-state-cannot-draw-any-conclusions
   says: 'pgs have unknown state; cannot draw any conclusions'
   means: 'the manager has not heard of all PGs yet, so it cannot say whether an OSD may go'
   cure: 'Wait a minute after a restart of the manager. If it stays so, PGs have lost all their OSDs: bring these back before any OSD is removed.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'Error EAGAIN: 12 pgs have unknown state; cannot draw any conclusions'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mgr/DaemonServer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/DaemonServer.cc
 - id: ceph-pgs-would-become-offline
   says: 'PGs are or would become offline'
   weak: true
@@ -430,7 +430,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"continueUpgradeAfterChecksEvenIfNotHealthy":true}}''', if: 'if the data may be away for a moment'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"continueUpgradeAfterChecksEvenIfNotHealthy":false}}''', if: 'after the update'}
   seen: 'Error EBUSY: unsafe to stop osd(s) at this time (12 PGs are or would become offline)'
-  source: https://github.com/ceph/ceph/blob/main/src/mgr/DaemonServer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/DaemonServer.cc
 - id: ceph-primary-osd-not-currently-connected
   says: 'primary osd.{osd} is not currently connected'
   means: 'the manager has no connection to OSD {osd}, to which the command must go'
@@ -439,7 +439,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'if it stays so although the OSD is up'}
   seen: 'Error EAGAIN: pg 2.1f primary osd.3 is not currently connected'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mgr/DaemonServer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/DaemonServer.cc
 - id: ceph-private-key-certificate-do-not-match-up
   says: 'private key and certificate do not match up'
   lasts: true
@@ -450,7 +450,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph dashboard set-ssl-certificate-key -i - < <key-file>', if: 'and its key'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'then'}
   seen: 'Config not ready to serve, waiting: Invalid cert/key pair: private key and certificate do not match up'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/python-common/ceph/cryptotools/internal.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/python-common/ceph/cryptotools/internal.py
 - id: ceph-pyo3-modules-do-not-yet-support-subinterpreters
   says: 'PyO3 modules do not yet support subinterpreters'
   means: the Ceph packages in this image do not fit its Python libraries, so the mgr modules cannot load
@@ -467,7 +467,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the release that runs'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'or, to take the module out of spec.mgr.modules'}
   seen: 'Error ENOENT: module ''diskprediction_local'' reports that it cannot run on the active manager daemon: No module named ''sklearn'' (pass --force to force enablement)'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/MgrMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MgrMonitor.cc
 - id: ceph-required-pg-upmap
   says: 'which is required for pg-upmap'
   means: 'the balancer may not use its mode upmap, as the cluster still admits clients older than luminous'
@@ -476,7 +476,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph features'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-require-min-compat-client luminous', if: 'if no client is older than luminous'}
   seen: 'Error EPERM: min_compat_client "jewel" < "luminous", which is required for pg-upmap. Try "ceph osd set-require-min-compat-client luminous" before enabling this mode'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/balancer/module.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/balancer/module.py
 - id: ceph-unhandled-exception-module
   says: 'Unhandled exception from module ''{module}'''
   weak: true
@@ -487,7 +487,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it comes back, to disable {module} in spec.mgr.modules'}
   seen: 'log_channel(cluster) log [ERR] : Unhandled exception from module ''devicehealth'' while running on mgr.a: disk I/O error'
-  source: https://github.com/ceph/ceph/blob/main/src/mgr/PyModuleRunner.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/PyModuleRunner.cc
 - id: ceph-warning-ceph-crash-post-failed
   says: 'WARNING:ceph-crash:post {path} as {client} failed'
   weak: true
@@ -497,11 +497,11 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after "access denied" or errno 13'}
   seen: 'WARNING:ceph-crash:post /var/lib/ceph/crash/2025-03-01T08:00:00.000000Z_1f2e as client.crash failed: [errno 13] RADOS permission denied'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-crash.in
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-crash.in
 - id: ceph-will-not-scale-because-recommended-pg-num
   says: 'won''t scale because recommended PG_NUM target'
   weak: true
   means: 'the autoscaler leaves the number of PGs of a pool alone, as its target differs too little from the present one'
   cure: 'Leave it. To have it changed all the same, lower the threshold with "ceph osd pool set threshold", or set pg_num by hand.'
   seen: '[pg_autoscaler WARNING root] pool data won''t scale because recommended PG_NUM target value varied from current PG_NUM value by not more than ''3.0'' scaling threshold'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/pg_autoscaler/module.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/pg_autoscaler/module.py

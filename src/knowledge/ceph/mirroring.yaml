@@ -16,7 +16,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer bootstrap create --site-name <site> {pool}', if: 'in one of the two clusters'}
   seen: 'librbd::api::Mirror: peer_bootstrap_import: cannot import token for duplicate site name'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: ceph-could-not-tell-whether-mirroring-enabled
   says: 'could not tell whether mirroring was enabled for {pool}'
   in: [rook-ceph-rbd-mirror]
@@ -36,7 +36,7 @@ messages:
   means: 'the other cluster has no pool named {pool}, and images are mirrored only between pools of the same name'
   cure: 'Create a CephBlockPool of the same name there, with mirroring enabled, and exchange the bootstrap tokens again.'
   seen: 'rbd::mirror::PoolReplayer: 0x5581 init: error accessing remote pool replicapool: (2) No such file or directory'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/tools/rbd_mirror/PoolReplayer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/PoolReplayer.cc
 - id: ceph-error-connecting-remote-cluster
   says: 'error connecting to remote cluster:'
   in: [rook-ceph-fs-mirror]
@@ -47,7 +47,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret <peer-secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'with a new token of the second cluster'}
   seen: 'cephfs::mirror::PeerReplayer(afc319ba) init: error connecting to remote cluster: (110) Connection timed out'
-  source: https://github.com/ceph/ceph/blob/main/src/tools/cephfs_mirror/PeerReplayer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/cephfs_mirror/PeerReplayer.cc
 - id: ceph-error-connecting-remote-peer
   says: 'error connecting to remote peer'
   in: [rook-ceph-rbd-mirror]
@@ -57,7 +57,7 @@ messages:
   run:
   - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of the second cluster', if: 'if firewalld closes them'}
   seen: 'rbd::mirror::PoolReplayer: init_rados: error connecting to remote peer uuid: 3f1c cluster: site-b client: client.rbd-mirror-peer: (110) Connection timed out'
-  source: https://github.com/ceph/ceph/blob/main/src/tools/rbd_mirror/PoolReplayer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/PoolReplayer.cc
 - id: ceph-error-mounting-remote-filesystem
   says: 'error mounting remote filesystem={fs}'
   in: [rook-ceph-fs-mirror]
@@ -65,7 +65,7 @@ messages:
   means: 'the second cluster has no running filesystem {fs}, or the mirror user may not mount it'
   cure: 'Bring an MDS of {fs} to the state active in the second cluster. Then compare the caps of the mirror user there with "ceph fs authorize": it needs rwps on the whole filesystem.'
   seen: 'cephfs::mirror::PeerReplayer(afc319ba) init: error mounting remote filesystem=myfs'
-  source: https://github.com/ceph/ceph/blob/main/src/tools/cephfs_mirror/PeerReplayer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/cephfs_mirror/PeerReplayer.cc
 - id: ceph-failed-initialize-remote-pool-poller-2
   says: 'failed to initialize remote pool poller: (2)'
   in: [rook-ceph-rbd-mirror]
@@ -76,7 +76,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"<mode>"}}}''', if: 'in the other cluster, with the same mode as here'}
   seen: 'rbd::mirror::PoolReplayer: 0x5581 init: failed to initialize remote pool poller: (2) No such file or directory'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/tools/rbd_mirror/PoolReplayer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/PoolReplayer.cc
 - id: ceph-failed-locate-remote-start-snapshot
   says: 'failed to locate remote start snapshot'
   in: [rook-ceph-rbd-mirror]
@@ -84,7 +84,7 @@ messages:
   means: 'the snapshot from which this image was to be mirrored on is gone in the other cluster, so the copy can no longer be continued'
   cure: 'Make sure that the other cluster has the valid data and is primary. Then let the copy here be made anew with `rbd mirror image resync POOL/IMAGE` in the toolbox of this cluster: it discards what this side has.'
   seen: 'rbd::mirror::image_replayer::snapshot::Replayer: 0x5581 scan_remote_mirror_snapshots: failed to locate remote start snapshot: snap_id=812'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
 - id: ceph-failed-open-local-parent-pool-2
   says: 'failed to open local parent pool {pool}: (2)'
   in: [rook-ceph-rbd-mirror]
@@ -94,7 +94,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten <pool-of-the-clone>/<image>', if: 'in the cluster with the primary image, if {pool} is not to be mirrored'}
   seen: 'rbd::mirror::image_replayer::CreateImageRequest: 0x5581 validate_parent: failed to open local parent pool golden-images: (2) No such file or directory'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/tools/rbd_mirror/image_replayer/CreateImageRequest.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/CreateImageRequest.cc
 - id: ceph-failed-ping-remote-mirror-peer-1
   says: 'failed to ping remote mirror peer: (1)'
   in: [rook-ceph-rbd-mirror]
@@ -105,7 +105,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.rbd-mirror-peer | grep caps', if: 'in the other cluster'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.rbd-mirror-peer mon ''profile rbd-mirror-peer'' osd ''profile rbd''', if: 'there, if they differ'}
   seen: 'rbd::mirror::RemotePoolPoller: 0x5581 handle_mirror_peer_ping: failed to ping remote mirror peer: (1) Operation not permitted'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/tools/rbd_mirror/RemotePoolPoller.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/RemotePoolPoller.cc
 - id: ceph-failed-retrieve-mirror-peer-uuid-remote-pool
   says: 'failed to retrieve mirror peer uuid from remote pool'
   in: [rook-ceph-rbd-mirror]
@@ -117,7 +117,7 @@ messages:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=token=<file> --from-literal=pool={pool}', if: 'in each cluster, with the token of the other in a file'}
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'then, to name it in spec.mirroring.peers.secretNames'}
   seen: 'rbd::mirror::image_replayer::snapshot::Replayer: init: failed to retrieve mirror peer uuid from remote pool'
-  source: https://github.com/ceph/ceph/blob/main/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
 - id: ceph-fatal-runtime-error
   says: 'Fatal runtime error:'
   in: [rook-ceph-mgr]
@@ -137,7 +137,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret <peer-secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'with a new token of the second cluster'}
   seen: 'Error EINVAL: FSID mismatch between bootstrap token and remote cluster'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
 - id: ceph-handler-client-blocklisted
   says: 'Handler: client blocklisted'
   in: [rook-ceph-mgr]
@@ -155,7 +155,7 @@ messages:
   means: 'image {image} is mirrored by its journal, so snapshots on a schedule do not apply to it'
   cure: 'Take the schedule of this image away, or disable its mirroring and enable it again in the mode snapshot, which copies it anew.'
   seen: 'Error EINVAL: image csi-vol-0a1b is not in snapshot mirror mode'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/rbd_support/schedule.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/rbd_support/schedule.py
 - id: ceph-image-watchers-not-removing
   says: 'image has watchers - not removing'
   means: 'a client still has the image open: a node that maps it, a mirror daemon, or one that died less than half a minute ago'
@@ -164,7 +164,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {pool}/<image>', if: 'to see who has it open'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>', if: 'only if that node is dead for good, with a time that outlasts the repair (else one hour)'}
   seen: 'librbd::image::PreRemoveRequest: 0x5581 check_image_watchers: image has watchers - not removing'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/image/PreRemoveRequest.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/image/PreRemoveRequest.cc
 - id: ceph-images-mirroring-enabled
   says: 'images with mirroring enabled'
   lasts: true
@@ -173,7 +173,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
   seen: 'librbd::api::Mirror: mode_set: failed to disable mirror mode: there are still images with mirroring enabled'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: ceph-invalid-metadata-remote-snapshot
   says: 'has invalid metadata in remote snapshot'
   in: [rook-ceph-fs-mirror]
@@ -193,7 +193,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror add {filesystem} <path>', if: 'with the folder that is to be mirrored'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'afterwards'}
   seen: 'KeyError: ''directory_count'''
-  source: https://github.com/ceph/ceph/blob/main/doc/releases/reef.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/reef.rst
 - id: ceph-local-image-does-not-support-journaling
   says: 'local image does not support journaling'
   in: [rook-ceph-rbd-mirror]
@@ -205,7 +205,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'to mirror by snapshots'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature enable {pool}/<image> journaling', if: 'or, to keep the journal'}
   seen: 'rbd::mirror::image_replayer::journal::PrepareReplayRequest: local image does not support journaling'
-  source: https://github.com/ceph/ceph/blob/main/src/tools/rbd_mirror/image_replayer/journal/PrepareReplayRequest.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/journal/PrepareReplayRequest.cc
 - id: ceph-local-image-linked-unknown-peer
   says: 'local image linked to unknown peer'
   in: [rook-ceph-rbd-mirror]
@@ -213,7 +213,7 @@ messages:
   means: 'this copy of an image stems from another mirror cluster than the one that is connected now'
   cure: 'Ask for a new copy with "rbd mirror image resync POOL/IMAGE", once the image in the connected cluster is proved to be the right one: the copy here is deleted by that.'
   seen: 'rbd::mirror::image_replayer::snapshot::Replayer: scan_local_mirror_snapshots: local image linked to unknown peer: 7d3f1c2b'
-  source: https://github.com/ceph/ceph/blob/main/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
 - id: ceph-mirror-peers-still-registered
   says: 'mirror peers still registered'
   lasts: true
@@ -224,7 +224,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer remove {pool} <uuid>', if: 'when no image is mirrored any more'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":null}}''', if: 'then'}
   seen: 'librbd::api::Mirror: mode_set: mirror peers still registered'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: ceph-mirroring-enabled-file-system
   says: 'Mirroring is enabled on file system'
   lasts: true
@@ -233,7 +233,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"mirroring":{"enabled":false}}}''', if: 'if the mirroring may end'}
   seen: 'Error EPERM: Mirroring is enabled on file system ''myfs''. Disable mirroring on the file system after ensuring it''s OK to do so, and then retry to rename.'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/FSCommands.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-mirroring-enabled-one-more-children
   says: 'mirroring is enabled on one or more children'
   lasts: true
@@ -243,7 +243,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd children {pool}/<image>', if: 'to find the clones'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {pool}/<clone>', if: 'for each of them, if the pool has room'}
   seen: 'librbd::api::Mirror: image_disable: mirroring is enabled on one or more children'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: ceph-multiple-peers-not-currently-supported
   says: 'multiple peers are not currently supported'
   lasts: true
@@ -255,7 +255,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool info {pool}'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer remove {pool} <uuid>', if: 'for the peer of a cluster that is gone'}
   seen: 'librbd::api::Mirror: peer_bootstrap_import: multiple peers are not currently supported'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: ceph-not-mirror-image-mode
   says: 'is not in mirror image mode'
   lasts: true
@@ -266,14 +266,14 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"mode":"image"}}}''', if: 'to mirror by snapshots'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"snapshotSchedules":null}}}''', if: 'or to stay with the journal'}
   seen: 'Error EINVAL: namespace  is not in mirror image mode'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/rbd_support/mirror_snapshot_schedule.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/rbd_support/mirror_snapshot_schedule.py
 - id: ceph-peer-mirrorred-cluster-id-fs
   says: 'peer mirrorred by: (cluster_id: {cluster_id}, fs_id: {fs_id})'
   lasts: true
   means: 'the filesystem of the second cluster is already the target of another mirror, of cluster {cluster_id}'
   cure: 'Remove the peer on the side that mirrors no longer. If that cluster does not exist any more, remove the mark ceph.mirror.info from the root folder of the target filesystem (setfattr -x).'
   seen: 'Error EEXIST: peer mirrorred by: (cluster_id: 8de7f4ab-2d7e-4f0e-a4d3-1b2c3d4e5f60, fs_id: 1)'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
 - id: ceph-remote-image-does-not-contain-mirror-snapshots
   says: 'remote image does not contain mirror snapshots'
   lasts: true
@@ -284,7 +284,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image snapshot {pool}/<image>', if: 'in the cluster with the primary image'}
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'there, to set spec.mirroring.snapshotSchedules'}
   seen: 'rbd::mirror::image_replayer::snapshot::Replayer: 0x55f3e7d2cd00 scan_remote_mirror_snapshots: remote image does not contain mirror snapshots'
-  source: https://github.com/ceph/ceph/blob/main/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
 - id: ceph-should-absolute-path
   says: '{path} should be an absolute path'
   lasts: true
@@ -293,7 +293,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume getpath {filesystem} <subvolume> --group_name csi', if: 'for the path of a volume'}
   seen: 'Error EINVAL: volumes/csi should be an absolute path'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
 - id: ceph-split-brain-detected
   says: 'split-brain detected'
   in: [rook-ceph-rbd-mirror]
@@ -313,14 +313,14 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror remove {filesystem} {other}', if: 'if you want {path} instead'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror add {filesystem} {path}', if: 'then'}
   seen: 'Error EINVAL: /volumes/csi/csi-vol-0a1b is a subtree of tracked path /volumes/csi'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/mirroring/fs/dir_map/policy.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/dir_map/policy.py
 - id: ceph-unable-access-remote-pool
   says: 'unable to access remote pool'
   lasts: true
   means: 'the other cluster has no pool of this name, and images are mirrored only between pools of the same name'
   cure: 'Create a CephBlockPool of the same name there, with mirroring enabled, and exchange the bootstrap tokens again.'
   seen: 'Callouts: unable to access remote pool'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/tools/rbd_mirror/PoolReplayer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/PoolReplayer.cc
 - id: ceph-unable-connect-remote-cluster
   says: 'unable to connect to remote cluster'
   lasts: true
@@ -328,4 +328,4 @@ messages:
   cure: 'Let the pods reach ports 3300 and 6789 of the monitors over there: addresses of services are only known inside their own cluster, so both need host network, or a network that joins them. The log of the pod rook-ceph-rbd-mirror says which of both it is.'
   look: ['CephCluster spec.network.provider', 'Pods {ns} app=rook-ceph-rbd-mirror']
   seen: 'Callouts: unable to connect to remote cluster'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/tools/rbd_mirror/PoolReplayer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/PoolReplayer.cc

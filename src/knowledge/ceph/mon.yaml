@@ -11,7 +11,7 @@ messages:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mon-{mon} --replicas=0', if: 'if the disk fails and the other mons have quorum'}
   seen: '/src/mon/MonitorDBStore.h: 357: ceph_abort_msg("failed to write to db")'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/MonitorDBStore.h
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonitorDBStore.h
 - id: ceph-bad-fsid-i-inc
   says: 'bad fsid? i have {mine} and inc has {theirs}'
   in: [rook-ceph-osd]
@@ -19,7 +19,7 @@ messages:
   means: 'this OSD belongs to the cluster {mine}, and the mons that it reaches belong to {theirs}'
   cure: 'Find out which cluster is the right one before anything is deleted. If the disk is left over from a former cluster that nobody needs, clean it as Rook tells under "Cleaning up a Cluster". If the cluster was set up anew by mistake, restore its mons from dataDirHostPath.'
   seen: 'ERROR: bad fsid?  i have 1b5ebe13-50af-432f-b9c9-b9577507bd19 and inc has 7f0d2c5e-11aa-4f35-9a59-2f6c4b8c1f10'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-because-osd-lacks-ceph-feature-server
   says: 'because the osd lacks CEPH_FEATURE_SERVER_{release}'
   means: the OSD runs an older release than the cluster now requires, so the mons do not let it in
@@ -45,7 +45,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph features'}
   seen: 'Error EPERM: cannot set require_min_compat_client to reef: 3 connected client(s) look like luminous (missing 0x4000000000); add --yes-i-really-mean-it to do it anyway'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-cluster-uuid-file-exists-value-our
   says: 'cluster_uuid file exists with value {old}, != our uuid'
   in: ['rook-ceph-mon']
@@ -55,7 +55,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=0', if: 'if the data of {old} is needed, before the old Secret is put back'}
   seen: 'error: cluster_uuid file exists with value 3b6ca5a0-d894-47a0-9c12-d23dfc654e32, != our uuid 704fb784-0d99-4655-8f69-5950b186390c'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/Monitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Monitor.cc
 - id: ceph-connection-refused-reported
   says: '(connection refused reported by'
   weak: true
@@ -63,7 +63,7 @@ messages:
   cure: 'Bring back the OSD that the line names first. After a restart on purpose this line is normal.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'log_channel(cluster) log [INF] : osd.3 failed (root=default,host=node2) (connection refused reported by osd.1)'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-corruption-block-checksum-mismatch
   says:
   - 'Corruption: block checksum mismatch'
@@ -94,7 +94,7 @@ messages:
   seen:
   - 'Corruption: error in middle of record'
   - 'Corruption: 1 missing files; e.g.: /var/lib/ceph/mon/ceph-a/store.db/1234567.ldb'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-mon.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-mon.rst
 - id: ceph-currently-op-must-wait-map
   says: 'currently op must wait for map'
   weak: true
@@ -104,7 +104,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if only this OSD stays behind'}
   seen: 'log_channel(cluster) log [WRN] : slow request osd_op(client.4152.0:77 2.1a) initiated 2025-03-01T08:00:00.000000+0000 currently op must wait for map'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/PrimaryLogPG.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PrimaryLogPG.cc
 - id: ceph-disk-data-includes-unsupported-features
   says: on disk data includes unsupported features
   lasts: true
@@ -114,7 +114,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest release that ran here'}
   seen: 'ERROR: on disk data includes unsupported features: compat={},rocompat={},incompat={17=tentacle ondisk layout}'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/Monitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Monitor.cc
 - id: ceph-errno-110-error-connecting-cluster
   says:
   - '[errno 110] error connecting to the cluster'
@@ -127,7 +127,7 @@ messages:
   seen:
   - '[errno 110] error connecting to the cluster'
   - '[errno 110] RADOS timed out (error connecting to the cluster)'
-  source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-error-einval-parsing-value
   says: 'Error EINVAL: error parsing value: '
   lasts: true
@@ -137,7 +137,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the value stands in spec.cephConfig'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config help <option>', if: 'for the values that it takes'}
   seen: 'Error EINVAL: error parsing value: strict_iecstrtoll: value "4 Gb" is invalid'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/ConfigMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/ConfigMonitor.cc
 - id: ceph-error-entry-size-limited-bytes
   says: 'error: entry size limited to {bytes} bytes'
   lasts: true
@@ -147,14 +147,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mon mon_config_key_max_entry_size <bytes>', if: 'if it must be that long'}
   seen: 'Error EFBIG: error: entry size limited to 65536 bytes. Use ''mon config key max entry size'' to manually adjust'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/KVMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/KVMonitor.cc
 - id: ceph-error-eperm-not-all-mons
   says: 'Error EPERM: not all mons are {release}'
   means: 'the cluster is to be marked as upgraded to {release}, and a mon of an earlier release still belongs to it'
   cure: 'Upgrade or remove the mon that "ceph mon versions" shows with an earlier release. All mons must be in quorum, then the mark follows.'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'Error EPERM: not all mons are squid'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-error-no-space-left-device
   says: 'IO error: No space left on device'
   in: [rook-ceph-mon]
@@ -191,7 +191,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a filesystem'}
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'for an object store'}
   seen: 'failed to set pool property "pg_num" on pool "replicapool". . Error EINVAL: error parsing integer value ''32.0'': The option value ''32.0'' contains invalid digits'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-error-refusing-removal-last-monitor
   says: 'error: refusing removal of last monitor'
   lasts: true
@@ -201,7 +201,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":3}}}''', if: 'with three nodes or more'}
   seen: 'Error EINVAL: error: refusing removal of last monitor a'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/MonmapMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonmapMonitor.cc
 - id: ceph-failed-ceph-assert-rank-new
   says: FAILED ceph_assert(rank == new_rank)
   releases: ceph <20.2.3
@@ -249,7 +249,7 @@ messages:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {reads: 'chronyc tracking', on: '{node}'}
   seen: 'mon.0 [WRN] message from mon.2 was stamped 0.709253s in the future, clocks not synchronized'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/Paxos.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Paxos.cc
 - id: ceph-get-health-metrics-reporting-slow-ops
   says: get_health_metrics reporting {count} slow ops
   weak: true
@@ -258,7 +258,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: debug 2025-04-18T00:45:17.475+0000 7fc6666d5640 -1 mon.a@0(probing) e2 get_health_metrics reporting 12658 slow ops, oldest is log(1 entries from seq 1)
-  source: https://github.com/ceph/ceph/blob/main/src/mon/Monitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Monitor.cc
 - id: ceph-handle-auth-request-failed-assign-global-id
   says: 'handle_auth_request failed to assign global_id'
   in: [rook-ceph-mon]
@@ -268,7 +268,7 @@ messages:
   run:
   - {changes: 'firewall-cmd --add-service=ceph-mon && firewall-cmd --permanent --add-service=ceph-mon', on: 'each node with a mon', if: 'if firewalld closes the ports'}
   seen: 'mon.a@0(probing) e3 handle_auth_request failed to assign global_id'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/Monitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Monitor.cc
 - id: ceph-handle-probe-require-release
   says: 'handle_probe require release {needed} > {mine}'
   lasts: true
@@ -278,7 +278,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest release that ran here'}
   seen: 'mon.c@2(probing) e5 handle_probe require release 19 > 18, or missing features (have 4540138322906710015, required 2449958747317026820, missing 0)'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/Monitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Monitor.cc
 - id: ceph-id-already-use-does-not-match-uuid
   says: 'id {id} already in use and does not match uuid {uuid}'
   lasts: true
@@ -287,7 +287,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {id}'}
   seen: 'Error EINVAL: id 3 already in use and does not match uuid 8c3272ec-5983-4709-bcc7-69b83fa1bbc0'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-marked-down-after-no-beacon
   says: 'marked down after no beacon for'
   means: 'the mons heard nothing from this OSD for a quarter of an hour, though other OSDs still reached it'
@@ -296,7 +296,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if the OSD that the line names hangs'}
   seen: 'log_channel(cluster) log [INF] : osd.4 marked down after no beacon for 902.113 seconds'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-monitor-data-filesystem-reached-concerning-levels
   says: 'monitor data filesystem reached concerning levels of available storage space'
   in: [rook-ceph-mon]
@@ -319,7 +319,7 @@ messages:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {reads: 'chronyc tracking', on: '{node}'}
   seen: 'mon.c@2(peon).paxos(paxos updating c 1005..1751) lease_expire from mon.0 v2:10.43.1.5:3300/0 is 12.467528 seconds in the past; mons are probably laggy (or possibly clocks are too skewed)'
-  source: 'https://github.com/ceph/ceph/blob/main/src/mon/Paxos.cc'
+  source: 'https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Paxos.cc'
 - id: ceph-more-than-two-releases-older-installed
   says: is more than two releases older than installed
   lasts: true
@@ -329,13 +329,13 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the release that the message names'}
   seen: recorded min_mon_release 16 (pacific) is more than two releases older than installed 19 (squid); you can only upgrade 2 releases at a time
-  source: https://github.com/ceph/ceph/blob/main/src/common/ceph_releases.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/ceph_releases.cc
 - id: ceph-not-all-up-osds-ceph-feature-server
   says: 'not all up OSDs have CEPH_FEATURE_SERVER_{release} feature'
   means: 'some OSDs still run an older Ceph release, so the new functions of {release} cannot be switched on'
   cure: 'Let the upgrade reach all OSDs first; "ceph versions" shows how many are behind. Rook then switches them on by itself.'
   seen: 'Error EPERM: not all up OSDs have CEPH_FEATURE_SERVER_SQUID feature'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-not-monmap-quorum-before-must-removed
   says: 'not in monmap and have been in a quorum before; must have been removed'
   in: [rook-ceph-mon]
@@ -355,7 +355,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"mon":{"limits":{"memory":"2Gi"}}}}}''', if: 'if the limit is lower'}
   seen: 'Last State: Terminated, Reason: OOMKilled, Exit Code: 137'
-  source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: ceph-opening-mon-data-directory-13-permission-denied
   says: 'error opening mon data directory at ''{path}'': (13) Permission denied'
   in: [rook-ceph-mon]
@@ -381,7 +381,7 @@ messages:
   means: 'the cluster already uses functions (upmap, weight sets) that clients before {release} do not understand, so such clients cannot be let in'
   cure: 'Upgrade the old clients. If that is impossible, switch the balancer off, and remove all upmap entries and weight sets first; that moves much data.'
   seen: 'Error EPERM: osdmap current utilizes features that require luminous; cannot set require_min_compat_client below that to jewel'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-require-osd-release-cannot-lowered-once-set
   says: 'require_osd_release cannot be lowered once it has been set'
   lasts: true
@@ -391,7 +391,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest release that ran here'}
   seen: 'Error EPERM: require_osd_release cannot be lowered once it has been set'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-shutting-down-because-i-am-release-min
   says:
   - 'Shutting down because I am release {mine} < min_mon_release'
@@ -405,7 +405,7 @@ messages:
   seen:
   - 'mon.c@2(electing) Shutting down because I am release 18 < min_mon_release 19'
   - 'Shutting down because I lack required monitor features: { compat={},rocompat={},incompat={16=squid ondisk layout} } [squid]'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/Elector.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Elector.cc
 - id: ceph-special-cannot-stored-mon
   says: '{option} is special and cannot be stored by the mon'
   lasts: true
@@ -414,7 +414,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'Error EINVAL: mon_host is special and cannot be stored by the mon'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/ConfigMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/ConfigMonitor.cc
 - id: ceph-still-up-must-down-before-removal
   says: '{osd} is still up; must be down before removal'
   means: '{osd} still runs, and Ceph removes only OSDs that are down'
@@ -424,7 +424,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {osd}'}
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-<id> --replicas=0', if: 'when that agrees, with the number of {osd}'}
   seen: 'Error EBUSY: osd.3 is still up; must be down before removal.'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-store-db-current-does-not-exist-create
   says: 'store.db/CURRENT: does not exist (create_if_missing is false)'
   in: [rook-ceph-mon]
@@ -461,7 +461,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mon-{mon} --replicas=0', if: 'if the other mons have quorum'}
   seen: debug 2025-03-01T08:00:00.000+0000 7f1c2d3e4f00 -1 unable to read magic from mon data
-  source: https://github.com/ceph/ceph/blob/main/src/ceph_mon.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_mon.cc
 - id: ceph-unrecognized-compression-algorithm
   says: 'unrecognized compression_algorithm ''{algorithm}'''
   lasts: true
@@ -471,7 +471,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"compression_algorithm":"snappy"}}}''', if: 'for a CephBlockPool, or with zlib, zstd or lz4'}
   seen: 'failed to set pool property "compression_algorithm" on pool "replicapool". . Error EINVAL: unrecognized compression_algorithm ''gzip'''
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-unrecognized-compression-mode
   says: 'unrecognized compression mode ''{mode}'''
   lasts: true
@@ -481,7 +481,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"compression_mode":"<mode>"}}}''', if: 'for a CephBlockPool, with none, passive, aggressive or force'}
   seen: 'failed to set pool property "compression_mode" on pool "replicapool". . Error EINVAL: unrecognized compression mode ''agressive'''
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-unrecognized-config-target
   says: 'unrecognized config target ''{who}'''
   lasts: true
@@ -490,7 +490,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'Error EINVAL: unrecognized config target ''osds'''
-  source: https://github.com/ceph/ceph/blob/main/src/mon/ConfigMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/ConfigMonitor.cc
 - id: ceph-waiting-initial-osdmap
   says: 'waiting for initial osdmap'
   in: [rook-ceph-osd]
@@ -499,7 +499,7 @@ messages:
   cure: 'That takes seconds. If it stays, look whether the mons have a quorum, and whether large packets reach this node (the same MTU everywhere).'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'osd.0 0 waiting for initial osdmap'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-while-lock-file-store-db-resource-temporarily
   says: 'While lock file: {path}/store.db/LOCK: Resource temporarily unavailable'
   in: [rook-ceph-mon]
@@ -510,7 +510,7 @@ messages:
   - {reads: 'pgrep -af ceph-mon', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod <old-pod> --force --grace-period=0', if: 'if the former pod hangs and its process is gone'}
   seen: 'rocksdb: IO error: While lock file: /var/lib/ceph/mon/ceph-a/store.db/LOCK: Resource temporarily unavailable'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph_mon.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_mon.cc
 - id: ceph-wrong-peer-want-0-got
   says: 'wrong peer, want {wanted}/0, got {got}/0'
   lasts: true
@@ -530,4 +530,4 @@ messages:
   cure: 'With a quorum of the other mons leave it down, and Rook replaces it after 10 minutes. If it is the only mon of a new cluster without data, move its folder below dataDirHostPath away on the node and delete the pod. If it is the only mon of a cluster with data, do neither: restore the folder, or follow the disaster recovery guide.'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'monitor data directory at ''/var/lib/ceph/mon/ceph-a'' is empty: have you run ''mkfs''?'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph_mon.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_mon.cc

@@ -37,7 +37,7 @@ messages:
   - {reads: 'ss -ltnp | grep 9926', on: '{node}'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"exporter":{"port":9927}}}}''', if: 'if the other program has to stay, and 9927 is free'}
   seen: 'Error: bind: Address already in use [system:98]'
-  source: https://github.com/ceph/ceph/blob/main/src/exporter/web_server.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/exporter/web_server.cc
 - id: ceph-bind-unix-domain-socket-13-permission-denied
   says: 'failed to bind the UNIX domain socket to ''{path}'': (13) Permission denied'
   in: ['rook-ceph']
@@ -49,7 +49,7 @@ messages:
   - {changes: 'chown 167:167 /var/lib/rook/exporter', on: '{node}', if: 'without it, if the folder has another owner'}
   - {reads: 'getenforce; ls -ldnZ /var/lib/rook/exporter', on: '{node}'}
   seen: 'AdminSocketConfigObs::init: failed: AdminSocket::bind_and_listen: failed to bind the UNIX domain socket to ''/run/ceph/ceph-mon.a.asok'': (13) Permission denied'
-  source: https://github.com/ceph/ceph/blob/main/src/common/admin_socket.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/admin_socket.cc
 - id: ceph-bind-unix-domain-socket-17-file-exists
   says: 'failed to bind the UNIX domain socket to ''{path}'': (17) File exists'
   in: [rook-ceph-osd]
@@ -78,7 +78,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deployment rook-ceph-tools', if: 'if it is the toolbox'}
   seen: 'monclient: get_monmap_and_config cannot identify monitors to contact'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/MonClient.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonClient.cc
 - id: ceph-connect-claims-not-wrong-node
   says: 'connect claims to be {real} not {expected} - wrong node!'
   weak: true
@@ -96,7 +96,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: 'log_channel(cluster) log [WRN] : slow request osd_op(client.4152.0:77 2.1a) initiated 2025-03-01T08:00:00.000000+0000 currently waiting for sub ops'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-osd.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-osd.rst
 - id: ceph-failed-ceph-assert-addr-mons-count-0
   says: 'FAILED ceph_assert(addr_mons.count(a) == 0)'
   means: two mons are listed with the same address, so every Ceph program stops when it reads the list
@@ -139,7 +139,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n <namespace> scale deployment <its-mon> --replicas=0', if: 'for the mon that belongs to the other cluster'}
   seen: 'mon.a@0(probing) e3 handle_probe ignoring fsid 2e220e3f-e216-40b2-910d-b8f43d3606af != 3b3d279c-05ec-42e2-ab6e-28adcbfc3ce5'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/Monitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Monitor.cc
 - id: ceph-healthy-false-internal-heartbeat-failed
   says: 'is_healthy false -- internal heartbeat failed'
   in: [rook-ceph-osd]
@@ -149,7 +149,7 @@ messages:
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   seen: 'osd.2 1216 is_healthy false -- internal heartbeat failed'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-healthy-false-only-up-peers
   says: 'is_healthy false -- only {up}/{all} up peers'
   in: [rook-ceph-osd]
@@ -158,7 +158,7 @@ messages:
   run:
   - {changes: 'firewall-cmd --add-port=6800-7568/tcp && firewall-cmd --permanent --add-port=6800-7568/tcp', on: 'each node with OSDs', if: 'if firewalld closes them'}
   seen: 'osd.2 1216 is_healthy false -- only 0/4 up peers (less than 33%)'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-heartbeat-check-no-reply-back
   says: 'heartbeat_check: no reply from {addr} {osd} since back'
   in: [rook-ceph-osd]
@@ -166,7 +166,7 @@ messages:
   cure: 'Bring back the pod or node of {osd}. If it runs, repair the network between the two nodes: the older of the two times in the line names it, back for the cluster network and front for the public one.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'osd.0 412 heartbeat_check: no reply from 10.1.2.3:6804 osd.5 since back 2026-02-09T14:25:07.212716+0000 front 2026-02-09T14:25:27.212716+0000'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-osd.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-osd.rst
 - id: ceph-heartbeat-check-no-reply-ever-either-front
   says: 'heartbeat_check: no reply from {addr} {osd} ever on either front or back'
   in: [rook-ceph-osd]
@@ -185,7 +185,7 @@ messages:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: ceph_abort_msg("hit suicide timeout")
-  source: https://github.com/ceph/ceph/blob/main/src/common/HeartbeatMap.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/HeartbeatMap.cc
 - id: ceph-lease-timeout-calling-new-election
   says: 'lease_timeout -- calling new election'
   in: [rook-ceph-mon]
@@ -193,13 +193,13 @@ messages:
   means: 'this mon did not hear the leading mon in time, so a new one is elected; the disk or network of the leader is too slow'
   cure: 'See which mon leads, and relieve the disk below its dataDirHostPath (an SSD of its own is best), or repair its network. A single election is harmless.'
   seen: 'mon.c@2(peon).paxos(paxos active c 1051189..1051804) lease_timeout -- calling new election'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/Paxos.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Paxos.cc
 - id: ceph-marked-down-but-still-running
   says: 'marked {osd} down, but it is still running'
   means: an OSD runs but its peers cannot reach it, mostly because the cluster network of its node is cut
   cure: Repair the cluster network of the node that holds {osd} (interface, VLAN, Multus attachment, MTU). The OSD joins again by itself.
   seen: 'cluster [WRN] Monitor daemon marked osd.2 down, but it is still running'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-mon-msgr2-not-enabled
   says: 'MON_MSGR2_NOT_ENABLED'
   means: a mon is listed with its old v1 address only, so that nothing can talk to it by msgr2
@@ -207,7 +207,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon enable-msgr2'}
   seen: '[WRN] MON_MSGR2_NOT_ENABLED: 1 monitors have not enabled msgr2'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-mons-probably-laggy
   says: 'mons are probably laggy'
   in: [rook-ceph-mon]
@@ -218,7 +218,7 @@ messages:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {reads: 'chronyc tracking', on: '{node}'}
   seen: 'mon.c@2(peon).paxos(paxos updating c 1005..1751) lease_expire from mon.0 v2:10.43.1.5:3300/0 is 12.467528 seconds in the past; mons are probably laggy (or possibly clocks are too skewed)'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/Paxos.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Paxos.cc
 - id: ceph-no-public-addr-network-specified-not-present
   says: 'no public_addr or public_network specified, and {mon} not present in monmap'
   in: [rook-ceph-mon]
@@ -229,7 +229,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} delete {workload}', if: 'if the others have quorum and the ConfigMap does not list it'}
   seen: 'no public_addr or public_network specified, and mon.d not present in monmap or ceph.conf'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph_mon.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_mon.cc
 - id: ceph-reporters-different-after
   says: 'reporters from different {kind} after {seconds}'
   weak: true
@@ -239,7 +239,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: 'log_channel(cluster) log [INF] : osd.3 failed (root=default,host=node2) (2 reporters from different host after 21.003 >= grace 20.000)'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-tick-checking-mon-new-map
   says: 'tick checking mon for new map'
   in: [rook-ceph-osd]
@@ -303,7 +303,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global public_network <cidr>', if: 'if it was set by hand in Ceph (or cluster_network)'}
   seen: 'unable to parse network: 10.0.0.0'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/common/pick_address.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/pick_address.cc
 - id: ceph-unrecognized-ms-type
   says: 'unrecognized ms_type ''{type}'''
   lasts: true
@@ -327,7 +327,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if an address there has the wrong port'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon enable-msgr2', if: 'if the monitors do not listen on 3300'}
   seen: '_handle_peer_banner peer v2:10.0.0.11:6789/0 is using msgr V1 protocol'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/msg/async/ProtocolV2.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/msg/async/ProtocolV2.cc
 - id: ceph-wrong-client-addr
   says: 'had wrong client addr ('
   in: [rook-ceph-osd]
@@ -337,7 +337,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} delete pod <old-pod>', if: 'for the second pod of this OSD, on the node that came back'}
   seen: 'log_channel(cluster) log [ERR] : map e4312 had wrong client addr ([v2:10.1.0.7:6800/12,v1:10.1.0.7:6801/12] != my [v2:10.1.0.9:6800/9,v1:10.1.0.9:6801/9])'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-wrongly-marked-me
   says: 'wrongly marked me'
   in: ['rook-ceph-osd']
@@ -346,7 +346,7 @@ messages:
   means: 'the network between the OSDs is slow or loses packets, so its neighbours took this OSD for dead'
   cure: 'See with "ceph health detail" which pairs of OSDs have slow pings, and look for what their nodes share, such as a cable, a switch or a bond. Check that the MTU is the same all the way.'
   seen: 'log_channel(cluster) log [WRN] : Monitor daemon marked osd.3 down, but it is still running; map e512 wrongly marked me down at e511'
-  source: 'https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst'
+  source: 'https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst'
 - id: ceph-wrongly-marked-me-down
   says: 'wrongly marked me down'
   means: an OSD runs but the others did not hear it in time, because of the network, a slow disk or an overloaded node
@@ -363,4 +363,4 @@ messages:
   means: 'the network between the OSDs is slow or loses packets, so its neighbours took this OSD for dead'
   cure: 'See with "ceph health detail" which pairs of OSDs have slow pings, and look for what their nodes share, such as a cable, a switch or a bond. Check that the MTU is the same all the way.'
   seen: 'log_channel(cluster) log [WRN] : Monitor daemon marked osd.3 down, but it is still running; map e512 wrongly marked me down at e511'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst

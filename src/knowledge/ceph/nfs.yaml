@@ -18,13 +18,13 @@ messages:
   - {reads: 'df -T /var/lib/rook', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'if it is local'}
   seen: 'chown: changing ownership of ''/var/log/ceph'': Operation not permitted'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/spec.go
 - id: ceph-client-session-duplicated-uuid-denied
   says: 'client session with duplicated session uuid ''{uuid}'' denied'
   means: 'a client, mostly an NFS server, comes with the identity {uuid} of one that the MDS still knows'
   cure: 'Make sure that no two NFS servers run under the same name. After a crash the old session ends by itself within five minutes, and the new server then gets in.'
   seen: 'log_channel(cluster) log [WRN] : client session with duplicated session uuid ''ganesha-my-nfs.a-0001'' denied (client.5417 10.4.0.7:0/17)'
-  source: https://github.com/ceph/ceph/blob/main/src/mds/Server.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Server.cc
 - id: ceph-cluster-membership-check-failed-2
   says: 'Cluster membership check failed: -2'
   in: [rook-ceph-nfs]
@@ -45,7 +45,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it shows none although a CephNFS is there, to enable rook in spec.mgr.modules'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph orch set backend rook', if: 'when the module runs'}
   seen: 'Error ENOENT: Cluster ''my-nfs'' does not exist'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/nfs/export.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/nfs/export.py
 - id: ceph-error-enoent-path-does-not-exist
   says: 'Error ENOENT: path {path} does not exist'
   lasts: true
@@ -54,21 +54,21 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume getpath {filesystem} <subvolume> --group_name csi', if: 'for the path of a volume'}
   seen: 'Error ENOENT: path /exports/data does not exist'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/nfs/export.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/nfs/export.py
 - id: ceph-error-opening-pool-nfs
   says: 'error opening pool ''.nfs'''
   lasts: true
   means: 'the pool .nfs, where Ceph keeps the NFS exports, is not there yet'
   cure: 'Create a CephNFS: Rook makes the pool with it. Without one, only the page NFS of the dashboard is affected.'
   seen: 'rados.ObjectNotFound: [errno 2] RADOS object not found (error opening pool ''.nfs'')'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/nfs/export.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/nfs/export.py
 - id: ceph-export-fsal-user-id
   says: 'export FSAL user_id must be ''{user}'''
   lasts: true
   means: 'the export was copied from elsewhere and names a user that does not fit its new number'
   cure: 'Take user_id out of the part fsal of the export, then apply it again: Ceph makes the user {user} itself.'
   seen: 'Error EINVAL: export FSAL user_id must be ''nfs.my-nfs.1'''
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/nfs/export.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/nfs/export.py
 - id: ceph-failed-connect-cluster
   says: 'Failed to connect to cluster: -{code}'
   in: [rook-ceph-nfs]
@@ -96,7 +96,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-nfs', if: 'when the clients can wait for a minute'}
   seen: 'NFS-Ganesha Config Added Successfully (Manual Restart of NFS Pods required)'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/pybind/mgr/nfs/utils.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/nfs/utils.py
 - id: ceph-noorchestrator-no-orchestrator-configured
   says: 'NoOrchestrator: No orchestrator configured'
   in: [rook-ceph-mgr]

@@ -6,7 +6,7 @@ objects:
   cure: Do not start the operator without it, since it would create a new cluster. Restore the Secret from a backup, or write it again with fsid and keys from a node's dataDirHostPath, as Rook's disaster recovery guide tells.
   run:
   - {disrupts: 'kubectl -n {operator_ns} scale deploy/rook-ceph-operator --replicas=0'}
-  source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/disaster-recovery.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/disaster-recovery.md
 - id: ceph-object-configmap-rook-ceph-mon-endpoints
   object: ConfigMap rook-ceph-mon-endpoints
   made_by: the operator, when it starts the mons
@@ -14,4 +14,4 @@ objects:
   cure: Do not start the operator without it. Restore it from a backup, or write it again with the names and addresses of the mon services, as Rook's disaster recovery guide tells.
   run:
   - {disrupts: 'kubectl -n {operator_ns} scale deploy/rook-ceph-operator --replicas=0'}
-  source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/disaster-recovery.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/disaster-recovery.md

@@ -49,7 +49,7 @@ messages:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the disk is there'}
   seen: 'RuntimeError: did not find any matching OSD to activate'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/objectstore/raw.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/objectstore/raw.py
 - id: ceph-dm-crypt-key-already-exists-does-not-match
   says: 'dm-crypt key already exists and does not match'
   lasts: true
@@ -58,7 +58,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the old OSD is removed'}
   seen: 'Error EEXIST: dm-crypt key already exists and does not match'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/KVMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/KVMonitor.cc
 - id: ceph-dm-mod-kernel-module-loaded
   says:
   - 'Is dm_mod kernel module loaded'
@@ -84,7 +84,7 @@ messages:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name the disks by /dev/disk/by-id in spec.storage'}
   seen: 'RuntimeError: /dev/sdb doesn''t have BlueStore signature.'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/objectstore/raw.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/objectstore/raw.py
 - id: ceph-error-while-checking-cryptsetup-version
   says: 'Error while checking cryptsetup version'
   releases: 'ceph =18.2.5'
@@ -94,7 +94,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.8"}}}''', if: 'to a release with the fix'}
   seen: 'RuntimeError: (''Error while checking cryptsetup version.\n'', ''`cryptsetup --version` output:\n'', ''cryptsetup 2.7.2'')'
-  source: https://github.com/ceph/ceph/blob/main/doc/releases/reef.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/reef.rst
 - id: ceph-key-error-kname
   says: 'KeyError: ''KNAME'''
   releases: 'ceph >=16.2.11, ceph <17.2.6'
@@ -135,7 +135,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"encryption":{"enabled":false}}}}}''', if: 'only if the client cannot encrypt, and all traffic may go unencrypted'}
   seen: 'AuthRegistry(0x55d0c8a1e140) failed to pick con mode from client''s [1] and our [2]'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/auth/AuthRegistry.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/auth/AuthRegistry.cc
 - id: ceph-pick-con-mode-client-2-our-1
   says: 'failed to pick con mode from client''s [2] and our [1]'
   lasts: true
@@ -145,7 +145,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"encryption":{"enabled":true}}}}}''', if: 'if all nodes have Linux 5.11 or newer (all daemons restart)'}
   seen: 'AuthRegistry(0x55d0c8a1e140) failed to pick con mode from client''s [2] and our [1]'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/auth/AuthRegistry.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/auth/AuthRegistry.cc
 - id: ceph-raw-device-might-already-use-dmcrypt-osd
   says: 'Raw device {device} might already be in use for a dmcrypt OSD, skipping'
   in: [rook-ceph-osd-prepare]

@@ -8,7 +8,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"allowDeviceClassUpdate":true}}}''', if: 'to change the class, when spec.storage names the wanted deviceClass (data moves)'}
   seen: 'osd.3 773 mon_cmd_maybe_osd_create fail: ''osd.3 has already bound to class ''ssd'', can not reset class to ''hdd''; use ''ceph osd crush rm-device-class <id>'' to remove old class first'''
-  source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: ceph-another-ceph-osd-still-running
   says: 'is another ceph-osd still running?'
   in: [rook-ceph-osd]
@@ -70,7 +70,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'if this OSD is needed, with the plugin rook-ceph'}
   seen: 'osd.3 512 load_pgs: have pgid 2.5 at epoch 412, but missing map.  Crashing.'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-change-did-not-take-effect-enable-osd
   says: 'Change to {option} on {osd} did not take effect. Enable osd_mclock_override_recovery_settings'
   lasts: true
@@ -93,7 +93,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} delete pod <old-pod>', if: 'for the old pod of this OSD'}
   - {disrupts: 'kubectl -n {ns} delete pod <old-pod> --force --grace-period=0', if: 'if it hangs on a node that is switched off'}
   seen: 'OSD::pre_init: object store ''/var/lib/ceph/osd/ceph-1'' is currently in use. (Is ceph-osd already running?)'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-currently-waiting-blocked-object
   says: 'currently waiting for blocked object'
   weak: true
@@ -102,7 +102,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if it stays when all PGs are clean'}
   seen: 'log_channel(cluster) log [WRN] : slow request osd_op(client.4152.0:77 2.1a) initiated 2025-03-01T08:00:00.000000+0000 currently waiting for blocked object'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/PrimaryLogPG.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PrimaryLogPG.cc
 - id: ceph-currently-waiting-degraded-object
   says: 'currently waiting for degraded object'
   weak: true
@@ -112,7 +112,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_mclock_profile high_client_ops', if: 'if clients suffer for long'}
   seen: 'log_channel(cluster) log [WRN] : slow request osd_op(client.4152.0:77 2.1a) initiated 2025-03-01T08:00:00.000000+0000 currently waiting for degraded object'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/PrimaryLogPG.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PrimaryLogPG.cc
 - id: ceph-currently-waiting-missing-object
   says: 'currently waiting for missing object'
   weak: true
@@ -120,7 +120,7 @@ messages:
   cure: 'See whether the health detail names unfound objects; if it does, start the OSDs that are down. Otherwise wait: the object is recovered first.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'log_channel(cluster) log [WRN] : slow request osd_op(client.4152.0:77 2.1a) initiated 2025-03-01T08:00:00.000000+0000 currently waiting for missing object'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/PrimaryLogPG.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PrimaryLogPG.cc
 - id: ceph-currently-waiting-readable
   says: 'currently waiting for readable'
   weak: true
@@ -130,7 +130,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if one OSD of the PG hangs'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: 'log_channel(cluster) log [WRN] : slow request osd_op(client.4152.0:77 2.1a) initiated 2025-03-01T08:00:00.000000+0000 currently waiting for readable'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/PrimaryLogPG.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PrimaryLogPG.cc
 - id: ceph-currently-waiting-rw-locks
   says: 'currently waiting for rw locks'
   weak: true
@@ -140,7 +140,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket reshard --bucket=<bucket> --num-shards=<count> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'if the object is the index of a bucket'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: 'log_channel(cluster) log [WRN] : slow request osd_op(client.4152.0:77 2.1a) initiated 2025-03-01T08:00:00.000000+0000 currently waiting for rw locks'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/PrimaryLogPG.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PrimaryLogPG.cc
 - id: ceph-different-then-re-read
   says: 'different then re-read'
   in: [rook-ceph-osd]
@@ -151,7 +151,7 @@ messages:
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
   - {changes: 'swapoff -a', on: '{node}', if: 'if the node swaps and has memory to spare'}
   seen: 'bluefs _bdev_read initial read of 1: 0x1f0000~10000: different then re-read'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-disk-uses-features-unsupported-executable
   says:
   - The disk uses features unsupported by the executable
@@ -166,8 +166,8 @@ messages:
   - osd.2 0 The disk uses features unsupported by the executable.
   - 'bluestore(/var/lib/ceph/osd/ceph-1) _open_super_meta compat_ondisk_format is 4 but we only understand version 3'
   source:
-  - https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
-  - https://github.com/ceph/ceph/blob/main/src/os/bluestore/BlueStore.cc
+  - https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
+  - https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-encountered-watch-error-107
   says: 'encountered watch error: -107'
   weak: true
@@ -214,7 +214,7 @@ messages:
   means: 'daemons of different Ceph releases run side by side and write the cluster map in different ways; nothing is broken, but it costs time'
   cure: 'Finish the upgrade of all mons and OSDs; the lines then stop. Look for a Deployment that the operator left at the old release.'
   seen: 'log_channel(cluster) log [WRN] : failed to encode map e124 with expected crc'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-failed-load-osd-map-epoch
   says: failed to load OSD map for epoch
   lasts: true
@@ -224,7 +224,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'if this OSD is needed, with the plugin rook-ceph'}
   seen: osd.0 0 failed to load OSD map for epoch 321, got 0 bytes
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-failed-lock-11
   says: 'failed to lock {path}: (11)'
   in: [rook-ceph-osd]
@@ -244,7 +244,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg deep-scrub <pg>', if: 'with the PG at the beginning of the line'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if it is then inconsistent and the other copies are good'}
   seen: 'log_channel(cluster) log [ERR] :  full-object read crc 0x5d3c1b02 != expected 0x1c2ba5f9 on 4:6d1f0a2b:::10000000b1c.00000000:head'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/PrimaryLogPG.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PrimaryLogPG.cc
 - id: ceph-full-status-failsafe-engaged-dropping-updates
   says: 'full status failsafe engaged, dropping updates'
   lasts: true
@@ -255,7 +255,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when its disk or PVC has grown'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', if: 'when it has room again'}
   seen: 'log_channel(cluster) log [ERR] : full status failsafe engaged, dropping updates, now 97% full'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-get-health-metrics-reporting-slow-osd-full-writes
   says: 'get_health_metrics reporting {count} slow ops'
   if: ['Ceph health.checks.OSD_FULL']
@@ -266,7 +266,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}
   seen: 'osd.3 412 get_health_metrics reporting 24 slow ops, oldest is osd_op(client.4125.0:1 2.5 2.1f0d9e3 (undecoded) ondisk+write e412)'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-inferring-filestore-current-dir
   says: 'inferring filestore from current/ dir'
   in: [rook-ceph-osd]
@@ -278,7 +278,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.8"}}}''', if: 'only if no mon has run Reef yet'}
   seen: 'missing ''type'' file, inferring filestore from current/ dir'
-  source: https://github.com/ceph/ceph/blob/main/doc/releases/reef.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/reef.rst
 - id: ceph-invalid-op-file-update-inc-new-extents
   says: 'invalid op_file_update_inc, new extents miss end of file'
   lasts: true
@@ -316,7 +316,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-osd-{osd}', if: 'if it was meant to go'}
   seen: 'osd.3 1216 map says i do not exist.  shutting down.'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-md-config-set-val-default
   says: md_config_t::set_val_default
   in: [rook-ceph-osd]
@@ -338,7 +338,7 @@ messages:
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'before the disk is replaced'}
   seen: 'log_channel(cluster) log [ERR] : 2.1a missing primary copy of 2:58a1b2c3:::rbd_data.1f:head, will try copies on 3,5'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/PrimaryLogPG.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PrimaryLogPG.cc
 - id: ceph-missing-type-file-unable-infer-osd
   says: 'missing ''type'' file and unable to infer osd type'
   in: [rook-ceph-osd]
@@ -348,7 +348,7 @@ messages:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk is visible again'}
   seen: 'debug 2025-03-01T08:00:00.000+0000 7f1c2d3e4f00 -1 missing ''type'' file and unable to infer osd type'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_osd.cc
 - id: ceph-mkfs-failed-17-file-exists
   says: 'mkfs failed, (17) File exists'
   means: the folder or disk for the new OSD still holds a part of an older try or an older cluster
@@ -367,7 +367,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-osd-{id}', if: 'if the disk is there under another name'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
   seen: 'no disk found with OSD ID 3'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/spec.go
 - id: ceph-nsenter-failed-execute-no-such-file-directory
   says: 'nsenter: failed to execute {program}: No such file or directory'
   lasts: true
@@ -378,7 +378,7 @@ messages:
   - {changes: 'apt-get install lvm2 cryptsetup', on: '{node}', if: 'on Debian or Ubuntu'}
   - {changes: 'dnf install lvm2 cryptsetup', on: '{node}', if: 'on RHEL and its kin'}
   seen: 'stderr: nsenter: failed to execute /usr/sbin/lvm: No such file or directory'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Getting-Started/Prerequisites/prerequisites.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Getting-Started/Prerequisites/prerequisites.md
 - id: ceph-oomkilled
   says: 'OOMKilled'
   in: ['rook-ceph-osd-0', 'rook-ceph-osd-1', 'rook-ceph-osd-2', 'rook-ceph-osd-3', 'rook-ceph-osd-4', 'rook-ceph-osd-5', 'rook-ceph-osd-6', 'rook-ceph-osd-7', 'rook-ceph-osd-8', 'rook-ceph-osd-9']
@@ -389,7 +389,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"osd":{"limits":{"memory":"8Gi"}}}}}''', if: 'if the limit is lower, and no device set has its own'}
   seen: 'Last State: Terminated, Reason: OOMKilled, Exit Code: 137'
-  source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: ceph-open-got-13-permission-denied
   says: 'open open got: (13) Permission denied'
   in: [rook-ceph-osd]
@@ -431,7 +431,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={wanted}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if that does not help'}
   seen: debug 2025-03-01T08:00:00.000+0000 7f1c2d3e4f00 -1 OSD id 3 != my id 4
-  source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_osd.cc
 - id: ceph-osd-init-28-no-space-left-device
   says: 'osd init failed: (28) No space left on device'
   in: [rook-ceph-osd]
@@ -442,7 +442,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
   seen: ' ** ERROR: osd init failed: (28) No space left on device'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_osd.cc
 - id: ceph-osd-init-failed-5-input-output-error
   says: 'osd init failed: (5) Input/output error'
   in: [rook-ceph-osd]
@@ -455,7 +455,7 @@ messages:
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'before the disk is replaced'}
   seen: ' ** ERROR: osd init failed: (5) Input/output error'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph_osd.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_osd.cc
 - id: ceph-osd-init-unable-read-superblock
   says: 'OSD::init() : unable to read osd superblock'
   in: [rook-ceph-osd]
@@ -473,7 +473,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when its network or disk is repaired'}
   seen: 'osd.5 412 _committed_osd_maps marked down 6 > osd_max_markdown_count 5 in last 600.000000 seconds, shutting down'
-  source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: ceph-osd-mkfs-meta-collection-but-no-superblock
   says: 'OSD::mkfs: have meta collection but no superblock'
   lasts: true
@@ -493,14 +493,14 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noup', if: 'when the maintenance is over'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset-group noup osd.{osd}', if: 'if it is set for this OSD only'}
   seen: 'osd.2 1216 osdmap NOUP flag is set, waiting for it to clear'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-osdmap-says-i-am-destroyed
   says: 'osdmap says I am destroyed'
   in: [rook-ceph-osd]
   means: this OSD was marked as destroyed, but its pod still starts with the old disk
   cure: If the OSD was meant to be replaced, finish the replacement as the OSD guide of Rook says. If it was destroyed by mistake, leave the disk untouched and ask for help before anything is recreated, since its data may still be whole.
   seen: 'osd.2 1216 osdmap says I am destroyed'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-provided-cluster-fsid-superblock
   says: 'provided cluster fsid {new} != superblock''s {old}'
   lasts: true
@@ -509,7 +509,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if its data may be needed, to take the disk out of spec.storage'}
   seen: 'provided cluster fsid 3b6ca5a0-d894-47a0-9c12-d23dfc654e32 != superblock''s 704fb784-0d99-4655-8f69-5950b186390c'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-provided-osd-id-superblock
   says: 'provided osd id {new} != superblock''s {old}'
   lasts: true
@@ -518,7 +518,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if osd.{old} still belongs to the cluster'}
   seen: 'provided osd id 3 != superblock''s 5'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-slow-operation-observed-latency
   says:
   - 'slow operation observed for {operation}, latency = {seconds>10}s'
@@ -532,7 +532,7 @@ messages:
   seen:
   - 'bluestore(/var/lib/ceph/osd/ceph-3) log_latency_fn slow operation observed for _txc_committed_kv, latency = 12.028621219s, txc = 0x55a107c30f00'
   - 'bluestore(/var/lib/ceph/osd/ceph-2) _txc_state_proc slow aio_wait, txc = 0x55732f390900, latency = 16.800926685s'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-snap-mapper-upgrade-pre-octopus
   says: 'snap_mapper upgrade from pre-octopus'
   in: [rook-ceph-osd]
@@ -543,7 +543,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.8"}}}''', if: 'only if no mon has run a newer release than Reef'}
   seen: 'osd.3 0 init snap_mapper upgrade from pre-octopus is no longer supported'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-suicide-timed-out-after
   says: 'had suicide timed out after'
   in: [rook-ceph-osd]
@@ -562,7 +562,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={wanted}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if that does not help'}
   seen: 'osd.2 0 OSD::init: superblock says osd1 but I am osd.2'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/OSD.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-unable-open-osd-superblock
   says: 'unable to open OSD superblock on {path}'
   in: [rook-ceph-osd]

@@ -19,7 +19,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg <pg> query', if: 'with the PG that is named, for might_have_unfound'}
   seen: 'pg 2.4 is active+backfill_unfound+degraded+remapped, acting [1,2], 3 unfound'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/pg-states.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/pg-states.rst
 - id: ceph-candidate-read-error
   says: 'candidate had a read error'
   means: the disk of one OSD could not return an object during a scrub; the other copies are whole
@@ -33,7 +33,7 @@ messages:
   means: 'the placement groups of a new pool are not made yet, and their number cannot change meanwhile'
   cure: 'Wait, it is tried again. If it stays so, there are no OSDs for the pool; see "ceph osd tree" and the device class of the pool.'
   seen: 'Error EBUSY: cannot adjust pg_num while initial PGs are being created'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-collection-list-latency
   says: 'collection_list, latency = {seconds>5}s'
   in: [rook-ceph-osd]
@@ -74,7 +74,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if the PG hangs in peering for minutes, with its first OSD'}
   seen: 'log_channel(cluster) log [WRN] : slow request osd_op(client.4152.0:77 2.1a) initiated 2025-03-01T08:00:00.000000+0000 currently waiting for peered'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/PrimaryLogPG.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PrimaryLogPG.cc
 - id: ceph-currently-waiting-scrub
   says: 'currently waiting for scrub'
   weak: true
@@ -86,7 +86,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_scrub_end_hour <hour>', if: 'and the end of the quiet time'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_scrub_chunk_max 5', if: 'for smaller steps'}
   seen: 'log_channel(cluster) log [WRN] : slow request osd_op(client.4152.0:77 2.1a) initiated 2025-03-01T08:00:00.000000+0000 currently waiting for scrub'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/PrimaryLogPG.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PrimaryLogPG.cc
 - id: ceph-data-digest-0x
   says: 'data_digest 0x{one} != data_digest 0x{other} from'
   lasts: true
@@ -96,7 +96,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG at the beginning of the line'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if only one copy differs'}
   seen: 'log_channel(cluster) log [ERR] : 2.1a shard 3 soid 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:head : data_digest 0x5c1f7d2a != data_digest 0x91b0a2f4 from auth oi 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:head'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-pg.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-exceeds-max-mon-pg-per-osd
   says:
   - 'which exceeds max {n} (mon_max_pg_per_osd'
@@ -123,7 +123,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG at the beginning of the line'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados -p <pool> get <object> - > object.bin', if: 'to save the object and see whether its data is good'}
   seen: 'log_channel(cluster) log [ERR] : 2.1a soid 2:58a1f3c2:::rbd_data.1f2a.00000001:head : failed to pick suitable object info'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/scrubber/scrub_backend.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/scrubber/scrub_backend.cc
 - id: ceph-found-snap-mapper-error-pg
   says: 'found snap mapper error on pg {pg}'
   weak: true
@@ -132,7 +132,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd deep-scrub all', if: 'at a quiet time'}
   seen: 'log_channel(cluster) log [ERR] : osd.1 found snap mapper error on pg 2.1a oid 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:1b snaps missing in mapper, should be: {1b} ...repaired'
-  source: https://github.com/ceph/ceph/blob/main/doc/releases/quincy.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/quincy.rst
 - id: ceph-get-health-metrics-reporting-slow
   says: 'get_health_metrics reporting {count} slow'
   if: ['Ceph health.checks.PG_AVAILABILITY', 'Ceph no health.checks.OSD_FULL']
@@ -149,7 +149,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg <pg> query', if: 'with the PG that is named'}
   seen: 'pg 3.1 is incomplete, acting [3,1,0] (reducing pool data min_size from 2 may help; search ceph.com/docs for ''incomplete'')'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-pg.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-no-reported-stats-not-all-pgs-active
   says: 'have no reported stats, and not all PGs are active+clean'
   means: the OSD is down, and Ceph cannot tell whether others hold all of its data before the placement groups are clean
@@ -165,7 +165,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG at the beginning of the line'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if only one copy differs'}
   seen: 'log_channel(cluster) log [ERR] : 5.3 shard 1 soid 5:c1b2d3e4:::.dir.7c1d.4125.1:head : omap_digest 0x1f2e3d4c != omap_digest 0x99aa88bb from shard 0'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-pg.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-pg-down-acting
   says: 'pg {pg} is down{...}acting ['
   lasts: true
@@ -175,7 +175,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg {pg} query'}
   seen: 'pg 2.5 is down, acting [2,0]'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-pg.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-pg-needs-upgrade-but-disk-data-too
   says: 'PG needs upgrade, but on-disk data is too old'
   lasts: true
@@ -195,7 +195,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_num":null}}}''', if: 'for a CephBlockPool'}
   seen: 'Error ERANGE: ''pg_num'' must be greater than 0 and less than or equal to 65536 (you may adjust ''mon max pool pg num'' for higher values)'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-pgs-would-become
   says: 'PGs are or would become'
   if: ['Ceph health.checks.OSD_DOWN', 'Ceph no health.checks.POOL_NO_REDUNDANCY']
@@ -203,7 +203,7 @@ messages:
   cure: 'Bring the OSD that is down back first, or let Ceph restore its copies elsewhere. The update goes on by itself when the PGs are active+clean.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'Error EBUSY: 12 PGs are or would become offline'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pool-pg-num-change-disabled-you
   says: 'pool pg_num change is disabled; you must unset nopgchange'
   lasts: true
@@ -214,7 +214,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} nopgchange false', if: 'if the lock may go'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_num":null}}}''', if: 'if it is to stay, for a CephBlockPool'}
   seen: 'Error EPERM: pool pg_num change is disabled; you must unset nopgchange flag for the pool first'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-premerge-peered
   says: 'premerge+peered'
   weak: true
@@ -223,7 +223,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if it stays, with the first OSD behind "last acting"'}
   seen: 'pg 2.5 is stuck inactive for 5m, current state clean+premerge+peered, last acting [2,0]'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/PeeringState.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PeeringState.cc
 - id: ceph-recovery-unfound
   says: 'recovery_unfound'
   means: Ceph knows of newer objects in this PG, but no OSD that is up has them
@@ -242,7 +242,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.mgr.modules sets balancerMode, to make it upmap'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer mode upmap'}
   seen: 'Error EPERM: min_compat_client luminous < reef, which is required for pg-upmap-primary. Try ''ceph osd set-require-min-compat-client reef'' before using the new interface'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-size-copy-object-bytes
   says: ': size {bytes} != size {wanted} from'
   lasts: true
@@ -252,7 +252,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG at the beginning of the line'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if only one copy differs'}
   seen: '0.6 shard 2 soid 0:602f83fe:::foo:head : size 0 != size 968 from auth oi 0:602f83fe:::foo:head'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-pg.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-snaptrim-error
   says:
   - 'snaptrim_error'
@@ -268,8 +268,8 @@ messages:
   - 'pg 2.5 is active+clean+snaptrim_error, acting [2,0,1]'
   - 'log_channel(cluster) log [ERR] : trim_object: Can not trim 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:1b repair needed (no obc)'
   source:
-  - https://github.com/ceph/ceph/blob/main/doc/rados/operations/pg-states.rst
-  - https://github.com/ceph/ceph/blob/main/src/osd/PrimaryLogPG.cc
+  - https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/pg-states.rst
+  - https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PrimaryLogPG.cc
 - id: ceph-specified-pg-num-max
   says: 'specified pg_num {wanted} < pg_num_max {most}'
   lasts: true
@@ -280,7 +280,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_num_max":"0"}}}''', if: 'for a CephBlockPool, to lift the limit'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_num":"{most}"}}}''', if: 'or to keep it'}
   seen: 'Error EINVAL: specified pg_num 256 < pg_num_max 128'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-specified-pg-num-max-cannot-set
   says: 'specified pg_num_max {most} < pg_num {now}'
   lasts: true
@@ -291,7 +291,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_num":"{most}"}}}''', if: 'for a CephBlockPool, to merge its PGs first (data moves)'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_num_max":"{now}"}}}''', if: 'or for a higher limit'}
   seen: 'Error EINVAL: specified pg_num_max 32 < pg_num 128'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-specified-pg-num-min
   says: 'specified pg_num {wanted} < pg_num_min {least}'
   lasts: true
@@ -301,7 +301,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_num_min":"{wanted}"}}}''', if: 'for a CephBlockPool'}
   seen: 'Error EINVAL: specified pg_num 8 < pg_num_min 16'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-specified-pgp-num-pg
   says: 'specified pgp_num {wanted} > pg_num {now}'
   lasts: true
@@ -311,7 +311,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pgp_num":null}}}''', if: 'for a CephBlockPool'}
   seen: 'Error EINVAL: specified pgp_num 64 > pg_num 32'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-start-interval-does-not-contain-required-bound
   says: 'start interval does not contain the required bound'
   in: [rook-ceph-osd]
@@ -333,7 +333,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'with the PG at the beginning of the line'}
   seen: 'log_channel(cluster) log [ERR] : 2.1a scrub : stat mismatch, got 3/4 objects, 0/0 clones, 3/4 dirty'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/scrubber/PrimaryLogScrub.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/scrubber/PrimaryLogScrub.cc
 - id: ceph-stuck-peering
   says: 'is stuck peering'
   weak: true
@@ -343,14 +343,14 @@ messages:
   - {changes: 'firewall-cmd --add-port=6800-7568/tcp && firewall-cmd --permanent --add-port=6800-7568/tcp', on: 'each node with OSDs', if: 'if firewalld closes them'}
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if the network is healthy, with the first OSD behind "last acting"'}
   seen: 'pg 2.5 is stuck peering for 5m, current state peering, last acting [2,0]'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-pg.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-stuck-stale
   says: 'stuck stale'
   means: no OSD has reported this PG for a while; all that hold it are down
   cure: Start the OSDs that the line names behind "last acting"; the PG then comes back by itself.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'pg 2.5 is stuck stale for 12m, current state stale+active+undersized, last acting [2,0]'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-pg.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-undersized-peered
   says: 'undersized+peered'
   means: fewer copies of the PG are up than min_size asks for, so its data can neither be read nor written
@@ -359,7 +359,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"failureDomain":"osd","enableCrushUpdates":true}}''', if: 'if there will never be enough hosts (copies may then share one)'}
   seen: 'pg 2.5 is stuck undersized for 5m, current state undersized+peered, last acting [2]'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/pg-states.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/pg-states.rst
 - id: ceph-will-not-scale-due-overlapping-roots
   says: 'won''t scale due to overlapping roots'
   means: some pools are bound to a device class and others are not, so the autoscaler leaves the number of PGs of all of them alone

@@ -5,14 +5,14 @@ messages:
   means: 'somebody took snapshots of this whole pool (ceph osd pool mksnap), and such a pool cannot belong to a filesystem'
   cure: 'Use a new pool for the filesystem.'
   seen: 'Error EOPNOTSUPP: pool(7) already has mon-managed snaps; can''t attach pool to fs'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/FSCommands.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-already-using-one-specified-rados-pools
   says: 'is already using one of the specified RADOS pools'
   lasts: true
   means: 'the pool belongs to another filesystem, and two of them in one pool destroy each other'
   cure: 'Give each filesystem pools of its own. Do not pass --allow-dangerous-metadata-overlay, except in a recovery that Ceph''s disaster recovery guide describes.'
   seen: 'Error EINVAL: Filesystem ''myfs2'' is already using one of the specified RADOS pools. This should ONLY be done in emergencies and after careful reading of the documentation.'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/FSCommands.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-cannot-remove-default-data-pool
   says: 'cannot remove default data pool'
   lasts: true
@@ -22,7 +22,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if it was taken out of spec.dataPools, to put it first again'}
   seen: 'Error EINVAL: cannot remove default data pool'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/FSCommands.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-compression-required-ratio-out-range
   says: 'compression_required_ratio is out of range'
   lasts: true
@@ -32,7 +32,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"compression_required_ratio":"0.875"}}}''', if: 'for a CephBlockPool, or with another fraction'}
   seen: 'Error EINVAL: compression_required_ratio is out of range (0-1): ''87'''
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-current-state-unknown-last-acting-cluster-no-osd
   says: 'current state unknown, last acting'
   if: ['Ceph no osdmap.num_osds']
@@ -41,7 +41,7 @@ messages:
   cure: Give the nodes empty disks, select them in spec.storage of the CephCluster, then restart the operator. Clear a used disk only once its content is proved worthless. The logs of the pods rook-ceph-osd-prepare name the reason for each skipped disk.
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'pg 2.5 is stuck inactive for 5m, current state unknown, last acting []'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-currently-waiting-cache-not-full
   says: 'currently waiting for cache not full'
   weak: true
@@ -51,7 +51,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <cache-pool> target_max_bytes <bytes>', if: 'with less than its disks hold'}
   seen: 'log_channel(cluster) log [WRN] : slow request osd_op(client.4152.0:77 2.1a) initiated 2025-03-01T08:00:00.000000+0000 currently waiting for cache not full'
-  source: https://github.com/ceph/ceph/blob/main/src/osd/PrimaryLogPG.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PrimaryLogPG.cc
 - id: ceph-ec-overwrites-cannot-disabled-once-enabled
   says: 'ec overwrites cannot be disabled once enabled'
   lasts: true
@@ -61,7 +61,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"allow_ec_overwrites":null}}}''', if: 'for a CephBlockPool'}
   seen: 'Error EINVAL: ec overwrites cannot be disabled once enabled'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-error-einval-specified-invalid-mode
   says: 'Error EINVAL: specified invalid mode {mode}'
   lasts: true
@@ -71,7 +71,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_autoscale_mode":"on"}}}''', if: 'for a CephBlockPool, or with off or warn'}
   seen: 'Error EINVAL: specified invalid mode true'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-error-parsing-unit-value
   says: 'error parsing unit value ''{value}'''
   lasts: true
@@ -83,7 +83,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a filesystem'}
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'for an object store'}
   seen: 'Error EINVAL: error parsing unit value ''500gigs'': illegal prefix (length > 2)'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-expecting-value-true-false-0-1
   says: 'expecting value ''true'', ''false'', ''0'', or ''1'''
   lasts: true
@@ -95,7 +95,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a filesystem'}
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'for an object store'}
   seen: 'failed to set pool property "bulk" on pool "replicapool". . Error EINVAL: expecting value ''true'', ''false'', ''0'', or ''1'''
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-full-reached-quota-max-bytes
   says: 'is full (reached quota''s max_bytes: {...})'
   lasts: true
@@ -105,7 +105,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"quotas":{"maxSize":"<size>"}}}''', if: 'for a CephBlockPool, with a larger size such as 200Gi'}
   seen: 'log_channel(cluster) log [WRN] : pool ''replicapool'' is full (reached quota''s max_bytes: 100 GiB)'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-full-reached-quota-max-objects
   says: 'is full (reached quota''s max_objects: {...})'
   lasts: true
@@ -115,7 +115,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool, to raise spec.quotas.maxObjects'}
   seen: 'log_channel(cluster) log [WRN] : pool ''replicapool'' is full (reached quota''s max_objects: 100000)'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-invalid-command-not-size-min
   says: 'Invalid command: {option} not in size|min_size|'
   lasts: true
@@ -127,14 +127,14 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a filesystem'}
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'for an object store'}
   seen: 'failed to set pool property "compresion_mode" on pool "replicapool". . Invalid command: compresion_mode not in size|min_size|pg_num|pgp_num|crush_rule'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/MonCommands.h
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonCommands.h
 - id: ceph-pool-already-contains-some-objects-use-empty
   says: pool '{pool}' already contains some objects. Use an empty pool instead
   lasts: true
   means: the metadata pool {pool} is left over from a former filesystem of this name, and Ceph makes no new one in it
   cure: If the files of the former filesystem are wanted, follow Ceph's guide to recreate it from its pools; do not delete them. Otherwise give the CephFilesystem another name, or delete the old pools once nobody needs them.
   seen: 'Error EINVAL: pool ''myfs-metadata'' already contains some objects. Use an empty pool instead.'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/FSCommands.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-pool-deletion-disabled-you-must-first-set
   says: pool deletion is disabled; you must first set the mon_allow_pool_delete
   lasts: true
@@ -142,7 +142,7 @@ messages:
   cure: 'Make sure that nobody needs the pool: its data cannot be brought back. Then set mon_allow_pool_delete to true for the mons, let Rook delete the pool, and set it back.'
   look: ['Setting mon_allow_pool_delete']
   seen: 'Error EPERM: pool deletion is disabled; you must first set the mon_allow_pool_delete config option to true before you can destroy a pool'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-pool-min-size-must-between-set
   says: 'pool min_size must be between {least} and size, which is set to {size}'
   lasts: true
@@ -152,7 +152,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"min_size":null}}}''', if: 'for a CephBlockPool'}
   seen: 'Error EINVAL: pool min_size must be between 1 and size, which is set to 2'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-pool-recovery-priority-must-between
   says: 'pool recovery_priority must be between'
   lasts: true
@@ -164,7 +164,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a filesystem'}
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'for an object store'}
   seen: 'Error EINVAL: pool recovery_priority must be between -10 and 10'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-pool-size-change-disabled-you-must-unset
   says:
   - 'pool size change is disabled; you must unset nosizechange'
@@ -179,7 +179,7 @@ messages:
   seen:
   - 'Error EPERM: pool size change is disabled; you must unset nosizechange flag for the pool first'
   - 'Error EPERM: pool min size change is disabled; you must unset nosizechange flag for the pool first'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-pool-size-must-between-1-10
   says: 'pool size must be between 1 and 10'
   lasts: true
@@ -189,14 +189,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool'}
   seen: 'Error EINVAL: pool size must be between 1 and 10'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-rados-pool-already-used-filesystem
   says: 'RADOS pool ''{pool}'' is already used by filesystem ''{filesystem}'''
   lasts: true
   means: 'the new filesystem is to use the pool {pool}, which belongs to the filesystem {filesystem}'
   cure: 'Give the new CephFilesystem or its pools another name. If {filesystem} is the same one that was set up before, name the CephFilesystem {filesystem} again, and Rook takes it over with its data. Do not delete the pool while anybody may need the files.'
   seen: 'Error EINVAL: RADOS pool ''myfs-data0'' is already used by filesystem ''old'' as a ''data'' pool for application ''cephfs'''
-  source: https://github.com/ceph/ceph/blob/main/src/mon/FSCommands.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-would-become-offline
   says: 'are or would become offline'
   if: ['Ceph health.checks.POOL_NO_REDUNDANCY']
@@ -208,11 +208,11 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'if the data may be away for a moment'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the update'}
   seen: 'Error EBUSY: 12 PGs are or would become offline'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-you-must-unset-nodelete-flag-pool-first
   says: 'you must unset nodelete flag for the pool first'
   lasts: true
   means: 'the pool is protected by its flag nodelete'
   cure: 'Somebody protected this pool, so make sure that it may go and that nothing uses it. Then set nodelete of the pool to false; the operator deletes it at its next try. If osd_pool_default_flag_nodelete is set, every new pool gets the flag.'
   seen: 'failed to delete pool "replicapool". . Error EPERM: pool deletion is disabled; you must unset nodelete flag for the pool first'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc

@@ -24,7 +24,7 @@ messages:
   means: 'a newer client has used a function on this image that the Ceph release of this one does not know'
   cure: 'Upgrade the program that shows this line (the CSI driver or the toolbox) to the release of the cluster. The image can still be read.'
   seen: 'librbd::image::PreRemoveRequest: 0x5581 send: image operations disabled due to unsupported op features'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/image/PreRemoveRequest.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/image/PreRemoveRequest.cc
 - id: ceph-image-snapshots-not-removing
   says: 'image has snapshots - not removing'
   lasts: true
@@ -33,7 +33,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all {pool}/<image>', if: 'with the image that is named'}
   seen: 'librbd::api::Image: remove: image has snapshots - not removing'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Image.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Image.cc
 - id: ceph-locked-external-mechanism
   says: 'locked by external mechanism'
   lasts: true
@@ -51,7 +51,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'when the reason is removed'}
   seen: 'Error EIO: Module ''volumes'' has experienced an error and cannot handle commands: disk I/O error'
-  source: https://github.com/ceph/ceph/blob/main/src/mgr/DaemonServer.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/DaemonServer.cc
 - id: ceph-no-lock-owners-detected
   says: 'no lock owners detected'
   weak: true
@@ -70,7 +70,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph features'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-require-min-compat-client mimic', if: 'if no client is older than mimic'}
   seen: 'librbd::image::CloneRequest: 0x5581 validate_parent: parent snapshot must be protected'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/image/CloneRequest.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/image/CloneRequest.cc
 - id: ceph-pool-missing-required-overwrite-support
   says: 'pool missing required overwrite support'
   lasts: true
@@ -82,14 +82,14 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if pool or dataPool had to be corrected in the file'}
   seen: 'librbd::image::ValidatePoolRequest: handle_overwrite_rbd_info: pool missing required overwrite support'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/image/ValidatePoolRequest.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/image/ValidatePoolRequest.cc
 - id: ceph-pool-not-configured-self-managed-rbd-snapshot
   says: 'pool not configured for self-managed RBD snapshot support'
   lasts: true
   means: 'a snapshot of the whole pool was once made with "ceph osd pool mksnap", and such a pool cannot hold snapshots of single images'
   cure: 'This cannot be taken back. Create another CephBlockPool, point the StorageClass to it, and move the images there. Never use mksnap on pools of RBD.'
   seen: 'librbd::image::ValidatePoolRequest: pool not configured for self-managed RBD snapshot support'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/image/ValidatePoolRequest.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/image/ValidatePoolRequest.cc
 - id: ceph-rbd-result-108
   says: 'rbd: rbd{device}: {...}result -108'
   lasts: true
@@ -111,4 +111,4 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"readAffinity":{"enabled":false}}}}'''}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this release or a newer one'}
   seen: 'ls: cannot access ''/data'': Structure needs cleaning'
-  source: https://github.com/rook/rook/blob/master/Documentation/Upgrade/ceph-upgrade.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Upgrade/ceph-upgrade.md

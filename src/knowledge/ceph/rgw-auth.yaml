@@ -8,7 +8,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'to describe your Vault under spec.security.kms'}
   seen: 'ERROR: conf rgw_barbican_url is not set'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_kms.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-error-locate-returned-no-results
   says: 'error: locate returned no results for {key}'
   in: [rook-ceph-rgw]
@@ -16,7 +16,7 @@ messages:
   means: 'the KMIP server has no key named {key}'
   cure: 'Create the key there, or correct the name that the client sends as SSEKMSKeyId.'
   seen: 'error: locate returned no results for mybucketkey'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_kms.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-existing-s3-key-rgw-system
   says: 'existing S3 key in RGW system:'
   lasts: true
@@ -26,7 +26,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user info --access-key=<access-key> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} | grep user_id', if: 'to see whose key it is'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin key rm --uid=<user> --key-type=s3 --access-key=<access-key> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'if that user no longer needs it'}
   seen: 'could not create user: unable to create access key, existing S3 key in RGW system:AKIAEXAMPLE'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/driver/rados/rgw_user.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_user.cc
 - id: ceph-failed-base64-decode-key-retrieved-vault
   says: 'Failed to base64 decode key retrieved from Vault'
   in: [rook-ceph-rgw]
@@ -34,7 +34,7 @@ messages:
   means: 'the encryption key in Vault is not written in base64'
   cure: 'Store the key as 32 random bytes in base64, as `openssl rand -base64 32` prints them.'
   seen: 'ERROR: Failed to base64 decode key retrieved from Vault'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_kms.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-failed-retrieve-actual-key
   says: 'Failed to retrieve the actual key'
   lasts: true
@@ -44,7 +44,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if the address or the token in spec.security is wrong'}
   seen: 'Failed to retrieve the actual key, kms-keyid: my-key'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_crypt.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_crypt.cc
 - id: ceph-failed-use-ssl-certificate-private-key
   says: 'failed to use ssl_certificate={file} as a private key'
   in: [rook-ceph-rgw]
@@ -56,14 +56,14 @@ messages:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=cert=<file> --dry-run=client -o yaml | kubectl apply -f -', if: 'with certificate, chain and key in one file'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'then'}
   seen: 'failed to use ssl_certificate=/etc/ceph/private/rgw-cert.pem as a private key: no start line (PEM routines)'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_asio_frontend.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: ceph-invalid-access-key-id
   says: 'InvalidAccessKeyId'
   lasts: true
   means: 'the object store does not know the access key of the client: its user was deleted, or the key belongs to another object store'
   cure: 'Take the keys from the Secret of the CephObjectStoreUser or ObjectBucketClaim anew, and compare the address of the object store. With multisite see that the user is copied to this zone ("radosgw-admin sync status").'
   seen: 'An error occurred (InvalidAccessKeyId) when calling the ListBuckets operation: Unknown'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_common.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-kafka-connect-user-password-only-allowed-over
   says: 'Kafka connect: user/password are only allowed over secure connection'
   in: [rook-ceph-rgw]
@@ -74,7 +74,7 @@ messages:
   - {changes: 'kubectl -n <namespace> patch cephbuckettopic <name> --type merge -p ''{"spec":{"endpoint":{"kafka":{"useSSL":true,"uri":"<uri>"}}}}''', if: 'with the address of Kafka''s TLS port'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_allow_notification_secrets_in_cleartext":"true"}}}}''', if: 'or, only in a network that you trust'}
   seen: 'Kafka connect: user/password are only allowed over secure connection'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_kafka.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kafka.cc
 - id: ceph-key-exists-tx
   says: 'KeyExists tx'
   lasts: true
@@ -84,7 +84,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user info --access-key=<access-key> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} | grep user_id', if: 'to see whose key it is'}
   - {changes: 'kubectl -n {ns} edit secret <secret>', if: 'to give this user another one'}
   seen: 'KeyExists tx00000f3c8a5b9d1e7a2c4-0066b1f2a3-4f2a-my-store 4f2a-my-store-my-store'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/driver/rados/rgw_user.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_user.cc
 - id: ceph-key-not-found-json-response-vault-using
   says: 'Key not found in JSON response from Vault using KV Engine'
   in: [rook-ceph-rgw]
@@ -94,7 +94,7 @@ messages:
   run:
   - {destroys: 'vault kv patch <path> key="$(openssl rand -base64 32)"', if: 'only if no object is encrypted with this key yet'}
   seen: 'ERROR: Key not found in JSON response from Vault using KV Engine'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_kms.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-keystone-token-parse-error-malformed-json
   says: 'Keystone token parse error: malformed json'
   in: [rook-ceph-rgw]
@@ -105,14 +105,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"auth":{"keystone":{"url":"<url>"}}}}''', if: 'with the address of the identity service'}
   seen: 'Keystone token parse error: malformed json'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_keystone.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_keystone.cc
 - id: ceph-malformed-policy
   says: 'MalformedPolicy'
   lasts: true
   means: 'the gateway does not understand the bucket policy: it has an error in its JSON, or names a user, action or condition that Ceph does not know'
   cure: 'Write users as arn:aws:iam:::user/NAME and buckets as arn:aws:s3:::BUCKET, and leave out what only AWS has. The log of the gateway names the wrong word. The former policy stays in force until then.'
   seen: 'failed to set bucket policy: operation error S3: PutBucketPolicy, https response error StatusCode: 400, api error MalformedPolicy: UnknownError'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_common.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-missing-content-length
   says: 'MissingContentLength'
   lasts: true
@@ -132,7 +132,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_SECRET_ENGINE":"<engine>"}}}}}''', if: 'with kv or transit'}
   seen: 'Missing or invalid secret engine'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_kms.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-no-ssl-certificate-configured-port
   says: no ssl_certificate configured for ssl_port
   lasts: true
@@ -142,7 +142,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the Secret was made after the object store'}
   seen: debug 2025-03-01T08:00:00.000+0000 7f1c2d3e4f00 -1 no ssl_certificate configured for ssl_port
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_asio_frontend.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: ceph-no-ssl-certificate-configured-private-key
   says: 'no ssl_certificate configured for ssl_private_key'
   in: [rook-ceph-rgw]
@@ -154,7 +154,7 @@ messages:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<cert-file> --key=<key-file>', if: 'with certificate and key in files'}
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<secret>"}}}''', if: 'then'}
   seen: 'no ssl_certificate configured for ssl_private_key'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_asio_frontend.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: ceph-request-vault-failed-error
   says: 'Request to Vault failed with error'
   in: [rook-ceph-rgw]
@@ -165,7 +165,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   seen: 'ERROR: Request to Vault failed with error -5'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_kms.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-requests-including-encryption-key-headers-must-sent
   says: 'Requests including encryption key headers must be sent over ssl'
   lasts: true
@@ -175,7 +175,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_trust_forwarded_https":"true"}}}}''', if: 'only if an Ingress ends TLS and nobody reaches the gateway past it'}
   seen: 'An error occurred (InvalidRequest) when calling the PutObject operation: Requests including encryption key headers must be sent over ssl.'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_crypt.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_crypt.cc
 - id: ceph-rgw-sts-key-not-set
   says: 'rgw sts key not set'
   in: [rook-ceph-rgw]
@@ -186,14 +186,14 @@ messages:
   - {changes: 'kubectl -n {ns} create secret generic {store}-sts --from-literal=key="$(openssl rand -hex 8)"', if: 'if this object store shall give out temporary keys'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfigFromSecret":{"rgw_sts_key":{"name":"{store}-sts","key":"key"}},"rgwConfig":{"rgw_s3_auth_use_sts":"true"}}}}''', if: 'then'}
   seen: 'ERROR: rgw sts key not set'
-  source: https://github.com/ceph/ceph/blob/main/doc/radosgw/STS.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/radosgw/STS.rst
 - id: ceph-signature-does-not-match
   says: 'SignatureDoesNotMatch'
   lasts: true
   means: 'the secret key of the client is wrong, or a proxy before the gateway changes the host name or path that the client has signed'
   cure: 'Compare the secret key with the Secret of the user or claim; beware of a line break at its end. If it is right, let the Ingress or load balancer pass the Host header on unchanged, and use path-style addresses.'
   seen: 'An error occurred (SignatureDoesNotMatch) when calling the ListBuckets operation: Unknown'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_common.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-sorry-cannot-allow-keyid
   says: 'sorry, can''t allow / in keyid'
   in: [rook-ceph-rgw]
@@ -201,7 +201,7 @@ messages:
   means: 'a client names its encryption key by a path, but the transit engine of Vault wants the bare name'
   cure: 'Give only the name of the key as SSEKMSKeyId (--sse-kms-key-id), without any slash.'
   seen: 'sorry, can''t allow / in keyid'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_kms.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-ssl-certificate-no-such-file
   says: 'ssl_certificate={file}: No such file'
   in: ['rook-ceph-rgw']
@@ -220,7 +220,7 @@ messages:
   means: 'a client does not know the authority that signed the certificate of the object store, and hangs up'
   cure: 'Give the client the bundle of that authority (AWS_CA_BUNDLE for many S3 programs), or use a certificate that it trusts in spec.gateway.sslCertificateRef. If intermediate certificates are missing, put the whole chain into the Secret.'
   seen: 'ssl handshake failed: tlsv1 alert unknown ca (SSL routines)'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_asio_frontend.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: ceph-ssl-handshake-failed-http-request
   says: 'ssl handshake failed: http request'
   in: ['rook-ceph-rgw']
@@ -231,7 +231,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} annotate ingress <name> nginx.ingress.kubernetes.io/backend-protocol=HTTPS --overwrite', if: 'behind ingress-nginx'}
   seen: 'ssl handshake failed: http request (SSL routines)'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_asio_frontend.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: ceph-vault-address-not-set-rgw-crypt
   says: 'Vault address not set in rgw_crypt_'
   in: [rook-ceph-rgw]
@@ -243,7 +243,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_ADDR":"<url>"}}}}}''', if: 'for keys of the KMS'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"s3":{"connectionDetails":{"VAULT_ADDR":"<url>"}}}}}''', if: 'for AES256'}
   seen: 'ERROR: Vault address not set in rgw_crypt_vault_addr'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_kms.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-vault-request-failed-authorization
   says: 'Vault request failed authorization'
   in: [rook-ceph-rgw]
@@ -255,7 +255,7 @@ messages:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=token=<file> --dry-run=client -o yaml | kubectl apply -f -', if: 'with that name, and a valid token in a file'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'then'}
   seen: 'ERROR: Vault request failed authorization'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_kms.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-vault-token-file-not-found
   says: 'Vault token file ''{file}'' not found'
   in: [rook-ceph-rgw]
@@ -267,7 +267,7 @@ messages:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=token=<file>', if: 'with that name, and the token in a file'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'then'}
   seen: 'ERROR: Vault token file ''/etc/vault/rgw/vault.token'' not found'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_kms.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-vault-token-file-permissions-too-open
   says: 'Vault token file ''{file}'' permissions are too open'
   in: [rook-ceph-rgw]
@@ -277,4 +277,4 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}'}
   seen: 'ERROR: Vault token file ''/etc/vault/rgw/vault.token'' permissions are too open, it must not be accessible by other users'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_kms.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc

@@ -7,7 +7,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.rgw.<name> mon ''allow rw'' osd ''allow rwx''', if: 'with the user of the gateway'}
   seen: 'ERROR: access denied to pool my-store.rgw.log:reshard. Fix the pool access permissions of your client'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/driver/rados/rgw_reshard.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_reshard.cc
 - id: ceph-already-too-many-log-generations
   says: 'already has too many log generations'
   lasts: true
@@ -16,7 +16,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket sync status --bucket=<bucket> --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'to see what holds them up'}
   seen: 'Bucket ''photos'' already has too many log generations (4) from previous reshards that peer zones haven''t finished syncing.'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/radosgw-admin/radosgw-admin.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/radosgw-admin/radosgw-admin.cc
 - id: ceph-api-error-bucketnotempty
   says: 'api error BucketNotEmpty'
   lasts: true
@@ -26,21 +26,21 @@ messages:
   - {reads: 'aws --endpoint-url <endpoint> s3api list-object-versions --bucket <bucket>', if: 'to see what is left'}
   - {reads: 'aws --endpoint-url <endpoint> s3api list-multipart-uploads --bucket <bucket>', if: 'and the uploads that were broken off'}
   seen: 'operation error S3: DeleteBucket, https response error StatusCode: 409, api error BucketNotEmpty: UnknownError'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_common.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-api-error-invalidobjectstate
   says: 'api error InvalidObjectState'
   lasts: true
   means: 'the lifecycle of the bucket has moved the object to a cloud storage class, and only its entry is left here'
   cure: 'Fetch it back with the S3 call RestoreObject (Ceph 20 and later), or read it from the bucket in the cloud. allow_read_through in the tier configuration of the zone group lets a plain read fetch it.'
   seen: 'operation error S3: GetObject, https response error StatusCode: 403, api error InvalidObjectState: UnknownError'
-  source: https://github.com/ceph/ceph/blob/main/doc/radosgw/cloud-transition.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/radosgw/cloud-transition.rst
 - id: ceph-bucket-already-exists
   says: 'BucketAlreadyExists'
   weak: true
   means: 'the name of the bucket is taken: all users of an object store share the names'
   cure: 'If the program makes its bucket at each start and goes on, this is harmless. Otherwise use another name, or generateBucketName in the ObjectBucketClaim; or take the keys of the user who owns the bucket.'
   seen: 'An error occurred (BucketAlreadyExists) when calling the CreateBucket operation: Unknown'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_common.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-bucket-still-resharding-retry
   says: 'bucket is still resharding, please retry'
   in: [rook-ceph-rgw]
@@ -58,7 +58,7 @@ messages:
   means: 'the bucket exists already, and it was made for other pools (placement) than the request asks for'
   cure: 'Leave the placement as it is, or make a new bucket with the new one and copy the objects. A bucket cannot move between placements.'
   seen: 'BucketAlreadyExists: Cannot modify existing bucket''s placement rule'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_op.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_op.cc
 - id: ceph-dividing-bucket-stretch-mode-pass-yes-i
   says: 'dividing bucket for stretch mode. Pass --yes-i-really-mean-it'
   lasts: true
@@ -68,14 +68,14 @@ messages:
   run:
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<arbiter-zone> --overwrite', if: 'for another node in a third place'}
   seen: 'Error EINVAL: mon.f has location zone-a, which matches mons a,b on the zone dividing bucket for stretch mode. Pass --yes-i-really-mean-it if you''re sure you want to do this.(You really don''t.)'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/MonmapMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonmapMonitor.cc
 - id: ceph-entity-too-small
   says: 'EntityTooSmall'
   lasts: true
   means: 'the program uploads in parts of less than 5 MiB, which S3 allows for the last one only'
   cure: 'Set the part size (chunk size) of the program to 5 MiB or more.'
   seen: 'An error occurred (EntityTooSmall) when calling the CompleteMultipartUpload operation: Unknown'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_common.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-exceeded-max-ecanceled-retries-aborting
   says: 'exceeded max ECANCELED retries, aborting'
   in: [rook-ceph-rgw]
@@ -94,7 +94,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit cephbuckettopic <name>', if: 'to correct spec.endpoint'}
   seen: 'WARNING: failed to create push endpoint: kafka://user:pw@kafka:9092. error: user/password are only allowed over secure connection'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/driver/rados/rgw_notify.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_notify.cc
 - id: ceph-insufficient-capacity
   says: 'InsufficientCapacity'
   in: ['rook-ceph-rgw', 'cephobjectstore', 'objectbucketclaim', 'rook-ceph-operator']
@@ -105,7 +105,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if the pool has a quota, to raise spec.dataPool.quotas'}
   seen: 'operation error S3: PutObject, https response error StatusCode: 507, api error InsufficientCapacity: UnknownError'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_common.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-invalid-bucket-name
   says: 'InvalidBucketName'
   lasts: true
@@ -114,7 +114,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_relaxed_s3_bucket_names":"true"}}}}''', if: 'for an old bucket with such a name'}
   seen: 'An error occurred (InvalidBucketName) when calling the CreateBucket operation: Unknown'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_common.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-malformed-url-push-endpoint
   says: 'Malformed URL for push-endpoint'
   lasts: true
@@ -123,7 +123,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit cephbuckettopic <name>', if: 'to correct the uri in spec.endpoint'}
   seen: 'InvalidArgument: Malformed URL for push-endpoint'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_rest_pubsub.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_rest_pubsub.cc
 - id: ceph-must-specify-purge-data-remove-user-buckets
   says: 'must specify purge data to remove user with buckets'
   lasts: true
@@ -133,7 +133,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket list --uid=<user> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'to see its buckets'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket link --bucket=<bucket> --uid=<new-owner> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'for each that is needed'}
   seen: 'could not remove user: unable to remove user, must specify purge data to remove user with buckets'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/driver/rados/rgw_user.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_user.cc
 - id: ceph-objects-exist-bucket-another-zone
   says: 'objects exist in the bucket on another zone'
   lasts: true
@@ -142,7 +142,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin sync status --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'to see whether the zones have caught up'}
   seen: 'ERROR: cannot delete bucket. objects exist in the bucket on another zone'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/driver/rados/rgw_rados.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_rados.cc
 - id: ceph-quota-exceeded
   says: 'QuotaExceeded'
   in: [rook-ceph, cephobjectstore, objectbucketclaim]
@@ -153,7 +153,7 @@ messages:
   - {changes: 'kubectl -n <namespace> edit objectbucketclaim <name>', if: 'for the bucket of a claim, to raise spec.additionalConfig'}
   - {changes: 'kubectl -n {ns} edit cephobjectstoreuser <user>', if: 'for a user, to raise spec.quotas'}
   seen: 'An error occurred (QuotaExceeded) when calling the PutObject operation: Unknown'
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-claim.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-claim.md
 - id: ceph-same-crush-bucket-other-monitors
   says: 'is in the same CRUSH bucket {bucket} as other monitors'
   lasts: true
@@ -164,7 +164,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone> --overwrite', if: 'for a node with a wrong zone'}
   seen: 'Error EINVAL: The named tiebreaker monitor e is in the same CRUSH bucket zone-a as other monitors'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/MonmapMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonmapMonitor.cc
 - id: ceph-set-if-bucket-object-lock
   says: 'be set if bucket object lock not'
   lasts: true
@@ -174,7 +174,7 @@ messages:
   - {changes: 'aws --endpoint-url <endpoint> s3api put-bucket-versioning --bucket <bucket> --versioning-configuration Status=Enabled', if: 'with the keys of its owner'}
   - {changes: 'aws --endpoint-url <endpoint> s3api put-object-lock-configuration --bucket <bucket> --object-lock-configuration ObjectLockEnabled=Enabled', if: 'then (it cannot be taken back)'}
   seen: 'InvalidRequest: object retention can''t be set if bucket object lock not configured'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_op.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_op.cc
 - id: ceph-slow-down
   says:
   - '(SlowDown)'
@@ -189,7 +189,7 @@ messages:
   seen:
   - 'An error occurred (SlowDown) when calling the PutObject operation (reached max retries: 4): Unknown'
   - 'operation error S3: PutObject, exceeded maximum number of attempts, 3, https response error StatusCode: 503, api error SlowDown: UnknownError'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_common.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-swift-api-placed-root-hierarchy
   says: 'Swift API placed in the root of hierarchy'
   in: ['rook-ceph-rgw']
@@ -199,7 +199,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"protocols":{"swift":{"urlPrefix":null}}}}'''}
   seen: 'Cannot have the S3 or S3 Website enabled together with Swift API placed in the root of hierarchy'
-  source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Object-Storage/ceph-object-store-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Object-Storage/ceph-object-store-crd.md
 - id: ceph-there-not-enough-monitor-buckets-stretch-mode
   says: 'There are not enough monitor buckets for stretch mode'
   lasts: true
@@ -210,7 +210,7 @@ messages:
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone>', if: 'for each node without its zone'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name the three zones under spec.mon.stretchCluster'}
   seen: 'Error EINVAL: There are not enough monitor buckets for stretch mode; must have at least 2 plus the tiebreaker but only found zone-a'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/MonmapMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonmapMonitor.cc
 - id: ceph-there-too-many-monitor-buckets-stretch-mode
   says: 'There are too many monitor buckets for stretch mode'
   lasts: true
@@ -221,7 +221,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone> --overwrite', if: 'for a node with a wrong zone'}
   seen: 'Error EINVAL: There are too many monitor buckets for stretch mode, found zone-a,zone-b,zone-d'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/MonmapMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonmapMonitor.cc
 - id: ceph-too-many-buckets
   says: 'TooManyBuckets'
   in: [rook-ceph, cephobjectstore, objectbucketclaim]
@@ -231,7 +231,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstoreuser <user>', if: 'to raise spec.quotas.maxBuckets of the owner'}
   seen: 'error provisioning bucket: TooManyBuckets: status code: 400'
-  source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Object-Storage/ceph-object-store-user-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Object-Storage/ceph-object-store-user-crd.md
 - id: ceph-topic-contains-secrets-must-transmitted-over-secure
   says: 'Topic contains secrets that must be transmitted over a secure transport'
   lasts: true
@@ -242,7 +242,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"securePort":8443,"sslCertificateRef":"<secret>"}}}''', if: 'with a Secret that holds the certificate'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_allow_notification_secrets_in_cleartext":"true"}}}}''', if: 'or, only in a network that you trust'}
   seen: 'InvalidArgument: Topic contains secrets that must be transmitted over a secure transport'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_rest_pubsub.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_rest_pubsub.cc
 - id: ceph-xamz-contentsha256mismatch
   says: 'XAmzContentSHA256Mismatch'
   lasts: true

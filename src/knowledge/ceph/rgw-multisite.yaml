@@ -9,7 +9,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_sigv4_insecure":"true","rgw_s3_client_max_sig_ver":"2"}}}}''', if: 'for each multisite object store, until a release fixes it'}
   seen: '403 AccessDenied'
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-multisite.md
+  source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-multisite.md
 - id: ceph-access-denied-in-rgw
   says: 'AccessDenied'
   in: [rook-ceph-rgw, cephobjectstore, objectbucketclaim]
@@ -20,7 +20,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_sigv4_insecure":"true","rgw_s3_client_max_sig_ver":"2"}}}}''', if: 'for each multisite object store, until a release fixes it'}
   seen: '403 AccessDenied'
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-multisite.md
+  source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-multisite.md
 - id: ceph-cannot-enable-unrecognized-zone-feature
   says: 'Cannot enable unrecognized zone feature'
   lasts: true
@@ -37,7 +37,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when all PGs are active+clean'}
   seen: 'debug 2026-03-01T15:29:25.669+0000 7f670b0a1700 -1 Cannot find zone id=84592722-4f81-47ab-a0d4-06f946477a57 (name=us-west)'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/services/svc_zone.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/services/svc_zone.cc
 - id: ceph-cannot-generate-connection-zone-id-no-endpoints
   says: 'can''t generate connection for zone {id} id {zone}: no endpoints defined'
   in: [rook-ceph-rgw]
@@ -47,7 +47,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit cephobjectzone {zone}', if: 'in the cluster of that zone, to set spec.customEndpoints'}
   seen: 'WARNING: can''t generate connection for zone 5e2c9b11 id zone-b: no endpoints defined'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/services/svc_zone.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/services/svc_zone.cc
 - id: ceph-cannot-sync-mismatch-between-num-shards-master
   says: 'can''t sync, mismatch between num shards, master num_shards={master}'
   in: [rook-ceph-rgw]
@@ -60,7 +60,7 @@ messages:
   - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin metadata sync init --rgw-md-log-max-shards={master} --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'when the operator has set it, in this zone and never in the master'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'then'}
   seen: 'ERROR: can''t sync, mismatch between num shards, master num_shards=64 local num_shards=32'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/driver/rados/rgw_sync.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_sync.cc
 - id: ceph-could-not-find-zonegroup
   says: 'could not find zonegroup'
   means: the object store is only half made; its zone group is missing in Ceph, mostly as the cluster was unhealthy when it was created
@@ -78,7 +78,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin realm pull --rgw-realm=<realm> --url=<endpoint> --access-key=<access-key> --secret=<secret-key>', if: 'with the address of the master zone and the keys of the system user'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'when the change is made again'}
   seen: 'Period''s realm epoch 3 does not come directly after current realm epoch 3. Use ''realm pull'' to get the latest realm and period from the master zone, reapply your changes, and try again.'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/driver/rados/rgw_zone.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_zone.cc
 - id: ceph-does-not-contain-placement-target-present-zonegroup
   says: 'does not contain the placement target {target} present in zonegroup'
   lasts: true
@@ -89,7 +89,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'without a CephObjectZone, to add {target} to the poolPlacements'}
   - {changes: 'kubectl -n {ns} edit cephobjectzone <zone>', if: 'with one'}
   seen: 'rgw main: WARNING: This zone does not contain the placement target fast-placement present in zonegroup'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/driver/rados/rgw_rados.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_rados.cc
 - id: ceph-does-not-match-current-period-use-pull
   says: 'does not match current period {...}Use ''period pull'''
   lasts: true
@@ -99,7 +99,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period pull --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'with the names of this zone'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'when the change is made again'}
   seen: 'Period predecessor 8f2b does not match current period 3a1c. Use ''period pull'' to get the latest period from the master, reapply your changes, and try again.'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/driver/rados/rgw_zone.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_zone.cc
 - id: ceph-does-not-match-predecessor-epoch
   says: 'does not match predecessor epoch'
   means: 'somebody else committed a change to the multisite configuration just before'
@@ -108,7 +108,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period pull --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'with the names of this zone'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'when the change is made again'}
   seen: 'Period epoch 4 does not match predecessor epoch 5. Use ''period pull'' to get the latest epoch from the master zone, reapply your changes, and try again.'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/driver/rados/rgw_zone.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_zone.cc
 - id: ceph-does-not-support-feature-required-zonegroup
   says: 'does not support feature "{feature}" required by zonegroup'
   lasts: true
@@ -118,7 +118,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --enable-feature={feature} --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'in the cluster of that zone, if its Ceph is new enough'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'then'}
   seen: 'ERROR: Zone zone-b does not support feature "resharding" required by zonegroup'
-  source: https://github.com/ceph/ceph/blob/main/doc/radosgw/multisite.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/radosgw/multisite.rst
 - id: ceph-does-not-zone-configured
   says: 'does not have zone {zone} configured'
   means: the zone of the object store was never committed to the current period
@@ -163,7 +163,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> rgw_realm', if: 'if it was set by hand in Ceph'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when all PGs are active+clean'}
   seen: 'failed to load realm: (2) No such file or directory'
-  source: https://github.com/ceph/ceph/blob/main/doc/releases/squid.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/squid.rst
 - id: ceph-failed-pull-period
   says: 'failed to pull period {period}'
   in: [rook-ceph-rgw]
@@ -173,7 +173,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period pull --rgw-realm=<realm> --url=<endpoint> --access-key=<access-key> --secret=<secret-key>', if: 'with the address of the master zone and the keys of the system user'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'then'}
   seen: 'failed to pull period 0de8e13b-1cd3-4743-8601-6c9b538847be'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_period_puller.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_period_puller.cc
 - id: ceph-gateway-may-need-restarted-recognize
   says: 'gateway may need to be restarted to recognize'
   means: 'the master zone refuses the keys with which the realm is pulled: the system user does not exist there, or its gateways do not know it yet'
@@ -204,7 +204,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zonegroup list'}
   seen: 'location constraint (eu-central-1) can''t be found.'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_op.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_op.cc
 - id: ceph-location-constraint-incompatible-region-specific
   says: 'location constraint is incompatible for the region specific endpoint'
   lasts: true
@@ -213,7 +213,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zonegroup list'}
   seen: 'IllegalLocationConstraintException: The eu-west-1 location constraint is incompatible for the region specific endpoint this request was sent to.'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_op.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_op.cc
 - id: ceph-missing-zone-master
   says: 'missing zone for master_zone={id}'
   in: [rook-ceph-rgw]
@@ -226,7 +226,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'then'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'then'}
   seen: 'zonegroup my-store missing zone for master_zone=62eb0482-4bdd-43ff-b3be-f22390f7e4a3'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/services/svc_zone.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/services/svc_zone.cc
 - id: ceph-multiple-master-zonegroups-configured
   says: 'multiple master zonegroups configured'
   lasts: true
@@ -236,14 +236,14 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zonegroup modify --master=false --rgw-realm=<realm> --rgw-zonegroup=<zonegroup>', if: 'with the zone group that came later'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'then, with those of the master'}
   seen: 'Error updating periodmap, multiple master zonegroups configured'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/driver/rados/rgw_zone.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_zone.cc
 - id: ceph-must-sent-period-master-zone
   says: 'it must be sent to the period''s master zone'
   lasts: true
   means: 'this zone is not the master of its realm, and only the master may change the multisite configuration'
   cure: 'Make the change on the cluster that has the master zone; the others receive it by themselves. If that site is lost for good, promote this zone there first, as the Ceph guide on multisite failover tells.'
   seen: 'Cannot commit period on zone 1f7d0c3a, it must be sent to the period''s master zone 5e2c9b11.'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/driver/rados/rgw_zone.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_zone.cc
 - id: ceph-no-endpoints-trimming-impossible
   says: has no endpoints! Trimming is impossible
   weak: true
@@ -261,7 +261,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit cephobjectzone <zone>', if: 'in the cluster of the master zone, to set spec.customEndpoints'}
   seen: 'no REST connection to master zone'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/driver/rados/rgw_sync.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_sync.cc
 - id: ceph-no-rgw-zone-configured-selected-realm
   says: 'No rgw_zone configured, and the selected realm'
   lasts: true
@@ -282,7 +282,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --master --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'with the zone that has all users and buckets'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'then'}
   seen: 'ERROR: zonegroup my-store has a non existent master zone'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/driver/rados/rgw_period.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_period.cc
 - id: ceph-period-does-not-master-zone-zonegroup
   says: 'period does not have a master zone of a master zonegroup'
   lasts: true
@@ -293,7 +293,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --master --default --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'and'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
   seen: 'cannot commit period: period does not have a master zone of a master zonegroup'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/radosgw-admin/radosgw-admin.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/radosgw-admin/radosgw-admin.cc
 - id: ceph-permanent-redirect
   says: 'PermanentRedirect'
   lasts: true
@@ -302,7 +302,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket stats --bucket=<bucket> --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'for the zone group of the bucket'}
   seen: 'An error occurred (PermanentRedirect) when calling the GetObject operation: Unknown'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_common.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-reading-obj-info-rgw-root-2-no-such
   says: 'failed reading obj info from .rgw.root:{...}(2) No such file or directory'
   means: 'the realm names a zone that does not exist, mostly that of an object store that was deleted, so a new store of the same name gets stuck'
@@ -336,7 +336,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'without a CephObjectZone'}
   - {changes: 'kubectl -n {ns} edit cephobjectzone <zone>', if: 'with one'}
   seen: 'ERROR: This zone does not contain placement rule fast present in the zonegroup!'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/services/svc_zone.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/services/svc_zone.cc
 - id: ceph-zone-period-behind-current-master
   says: 'This zone is {count} period(s) behind the current master zone'
   lasts: true
@@ -345,7 +345,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin sync status --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'until metadata is caught up'}
   seen: 'ERROR: This zone is 2 period(s) behind the current master zone in metadata sync. If this zone is promoted to master, any metadata changes during that time are likely to be lost.'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/driver/rados/rgw_period.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_period.cc
 - id: ceph-zonegroup-default-placement-misconfiguration
   says: 'ZonegroupDefaultPlacementMisconfiguration'
   means: the zone group has no default placement, so no bucket can be created
@@ -364,4 +364,4 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --master --rgw-realm=<realm> --rgw-zonegroup={group} --rgw-zone=<zone>', if: 'with the zone that has the newest data'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup={group} --rgw-zone=<zone>', if: 'then'}
   seen: 'ERROR: zonegroup my-group should have a master zone'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/driver/rados/rgw_zone.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_zone.cc

@@ -9,14 +9,14 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   - {reads: 'systemctl show containerd -p LimitNOFILE', on: '{node}'}
   seen: 'debug 2025-03-01T08:00:00.000+0000 7f1c2d3e4f00  1 accept failed: Too many open files'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_asio_frontend.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: ceph-account-cannot-deleted-until-all-removed
   says: 'The account cannot be deleted until all {kind} are removed'
   lasts: true
   means: 'the account of the object store still has {kind}'
   cure: 'Delete them first, if nobody needs them. In Rook the users are the CephObjectStoreUsers that name this account; buckets are emptied and removed with an S3 client.'
   seen: 'The account cannot be deleted until all buckets are removed.'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_account.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_account.cc
 - id: ceph-account-id-must-start-rgw
   says:
   - 'account id must start with RGW'
@@ -27,14 +27,14 @@ messages:
   seen:
   - 'account id must start with RGW'
   - 'account id must be 20 bytes long'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_account.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_account.cc
 - id: ceph-cannot-add-duplicate-email
   says: 'cannot add duplicate email'
   lasts: true
   means: 'another user of the object store already has this email address'
   cure: 'Take another address, or remove it from the other user. Ceph allows each address only once.'
   seen: 'could not modify user: unable to modify user, cannot add duplicate email'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/driver/rados/rgw_user.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_user.cc
 - id: ceph-could-not-found-sync-module-pubsub
   says: 'could not found sync module: pubsub'
   in: [rook-ceph-rgw]
@@ -46,7 +46,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zonegroup remove --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'with the zone for pubsub, to take it out of its zone group'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'then, with the master zone'}
   seen: 'rgw main: ERROR: could not found sync module: pubsub,  valid sync modules: archive,aws,cloud,elasticsearch,log,rgw'
-  source: https://github.com/ceph/ceph/blob/main/doc/releases/reef.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/reef.rst
 - id: ceph-could-not-init-storage-provider
   says: 'Couldn''t init storage provider'
   if: ['Ceph health.checks.PG_AVAILABILITY']
@@ -54,7 +54,7 @@ messages:
   cure: 'Get all placement groups active first; "ceph health detail" names the OSDs that are missing. The gateway then starts by itself.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'debug -1 Couldn''t init storage provider (RADOS)'
-  source: 'https://github.com/ceph/ceph/blob/main/src/rgw/rgw_main.cc'
+  source: 'https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_main.cc'
 - id: ceph-could-not-init-storage-provider-rados
   says: 'Couldn''t init storage provider (RADOS)'
   weak: true
@@ -62,7 +62,7 @@ messages:
   cure: 'Bring all placement groups to active+clean, and see that the pools of the object store and .rgw.root exist. The gateway then starts by itself.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'debug -1 Couldn''t init storage provider (RADOS)'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_main.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_main.cc
 - id: ceph-credentials-not-found-rgw-daemon
   says: 'Credentials not found for RGW Daemon'
   lasts: true
@@ -71,7 +71,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard set-rgw-credentials'}
   seen: 'DashboardException: Credentials not found for RGW Daemon: my-store.a'
-  source: https://github.com/ceph/ceph/blob/main/doc/mgr/dashboard.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/mgr/dashboard.rst
 - id: ceph-entity-too-large
   says: 'EntityTooLarge'
   unless: 'RequestEntityTooLarge'
@@ -82,7 +82,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_max_put_size":"10737418240"}}}}''', if: 'only if the program cannot upload in parts, for 10 GiB'}
   seen: 'An error occurred (EntityTooLarge) when calling the PutObject operation: Unknown'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_common.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-error-tier-type-not-found
   says: 'ERROR: tier type not found: {type}'
   in: [rook-ceph-rgw]
@@ -93,7 +93,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --tier-type="" --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'if the zone no longer needs the type'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'then'}
   seen: 'ERROR: tier type not found: pubsub'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/services/svc_zone.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/services/svc_zone.cc
 - id: ceph-failed-bind-address-already-use
   says: 'failed to bind address {address}: Address already in use'
   in: [rook-ceph-rgw]
@@ -127,7 +127,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'for a gateway that hangs or runs an older release'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: 'ERROR: failed to distribute cache for my-store.rgw.meta:users.uid:app'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/services/svc_sys_obj_cache.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/services/svc_sys_obj_cache.cc
 - id: ceph-failed-parse-endpoint
   says: 'failed to parse endpoint={endpoint}'
   in: [rook-ceph-rgw]
@@ -140,7 +140,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwCommandFlags":{"rgw_frontends":null}}}}''', if: 'if rgwCommandFlags has it'}
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
   seen: 'failed to parse endpoint=localhost:8080'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_asio_frontend.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: ceph-failed-reserve-notification-queue-error-28
   says: 'failed to reserve notification on queue{...}error: -28'
   lasts: true
@@ -160,7 +160,7 @@ messages:
   - {reads: 'aws --endpoint-url <endpoint> s3api get-object-retention --bucket <bucket> --key <key>', if: 'for the date and the mode'}
   - {changes: 'aws --endpoint-url <endpoint> s3api put-object-legal-hold --bucket <bucket> --key <key> --legal-hold Status=OFF', if: 'if a legal hold may end'}
   seen: 'AccessDenied: forbidden by object lock'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_op.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_op.cc
 - id: ceph-frontend-config-found-unexpected-spacing-around-port
   says: 'frontend config found unexpected spacing around ''port'''
   in: [rook-ceph-rgw]
@@ -173,7 +173,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwCommandFlags":{"rgw_frontends":null}}}}''', if: 'if rgwCommandFlags has it'}
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
   seen: 'WARNING: radosgw frontend config found unexpected spacing around ''port'''
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_appmain.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_appmain.cc
 - id: ceph-initialization-timeout-failed
   says: 'Initialization timeout, failed'
   in: ['rook-ceph-rgw']
@@ -193,7 +193,7 @@ messages:
   cure: 'Get all placement groups active first; "ceph health detail" names the OSDs that are missing. The gateway then starts by itself.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'debug 2024-05-16T07:13:07.715+0000 7f0c0b7fe640 -1 Initialization timeout, failed to initialize'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_main.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_main.cc
 - id: ceph-initialization-timeout-failed-initialize
   says: 'Initialization timeout, failed to initialize'
   in: [rook-ceph-rgw]
@@ -210,7 +210,7 @@ messages:
   means: 'parts of the object that a client reads are missing in the data pool: it was overwritten or deleted at that moment, or it is damaged'
   cure: 'Read the object again. If that works, nothing is wrong. If it fails every time, restore the object from a backup, and look for others with rgw-gap-list.'
   seen: 'req 1182 0.012s s3:get_obj iterate_obj() failed with -2'
-  source: https://github.com/ceph/ceph/blob/main/doc/releases/squid.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/squid.rst
 - id: ceph-iterate-obj-failed-2-in-rgw
   says: 'iterate_obj() failed with -2'
   in: ['rook-ceph-rgw']
@@ -229,7 +229,7 @@ messages:
   means: 'a notification topic has a character in its name that the gateway does not allow, mostly a dot'
   cure: 'Create the CephBucketTopic under a name of letters, digits and hyphens, and name that one in the CephBucketNotification.'
   seen: 'InvalidArgument: Name must be made up of only uppercase and lowercase ASCII letters, numbers, underscores, and hyphens'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/rgw/rgw_rest_pubsub.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_rest_pubsub.cc
 - id: ceph-osd-cluster-overloaded-struggling-complete-ops
   says: 'The OSD cluster is overloaded and struggling to complete ops'
   in: ['rook-ceph-rgw']
@@ -269,7 +269,7 @@ messages:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {reads: 'chronyc tracking', on: '{node}'}
   seen: 'failed to list buckets: RequestTimeTooSkewed: The difference between the request time and the current time is too large'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_common.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-rgwwatcher-handle-error-cookie
   says: 'RGWWatcher::handle_error cookie {cookie} err'
   in: [rook-ceph-rgw]
@@ -279,7 +279,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: 'RGWWatcher::handle_error cookie 94238 err (107) Transport endpoint is not connected'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/services/svc_notify.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/services/svc_notify.cc
 - id: ceph-unable-listen-any-endpoints
   says: 'Unable to listen at any endpoints'
   in: [rook-ceph-rgw]
@@ -293,7 +293,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"port":8080}}}''', if: 'if it has no port'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwCommandFlags":{"rgw_frontends":null}}}}''', if: 'if rgw_frontends is set'}
   seen: 'debug 2025-03-01T08:00:00.000+0000 7f1c2d3e4f00 -1 Unable to listen at any endpoints'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_asio_frontend.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: ceph-user-suspended
   says: 'UserSuspended'
   lasts: true
@@ -302,4 +302,4 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user enable --uid=<user> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'if the user may work again'}
   seen: 'An error occurred (UserSuspended) when calling the ListObjectsV2 operation: Unknown'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_common.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc

@@ -8,7 +8,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
   seen: '/src/os/bluestore/BlueFS.cc: 2768: ceph_abort_msg("bluefs enospc")'
-  source: https://github.com/ceph/ceph/blob/main/src/os/bluestore/BlueFS.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueFS.cc
 - id: ceph-assert-0-p2phase-shared-alloc-size
   says:
   - 'FAILED ceph_assert(0 == p2phase(shared_alloc_size, unit))'
@@ -62,7 +62,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   seen: 'bluefs _open_super bad crc on superblock, expected 0x1c2ba5f9 != actual 0x5a0f11c3'
-  source: https://github.com/ceph/ceph/blob/main/src/os/bluestore/BlueFS.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueFS.cc
 - id: ceph-bluefs-allocate-allocation-failed-needed
   says: 'bluefs _allocate allocation failed, needed {bytes}'
   in: [rook-ceph-osd]
@@ -197,7 +197,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   seen: 'bluefs _check_allocations OP_FILE_UPDATE_INC invalid extent 1: 0x6d2d70000~400000: duplicate reference, ino 27'
-  source: https://github.com/ceph/ceph/blob/main/src/os/bluestore/BlueFS.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueFS.cc
 - id: ceph-extra-columns-rocksdb
   says: 'extra columns in rocksdb'
   in: [rook-ceph-osd]
@@ -219,7 +219,7 @@ messages:
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'before the disk is replaced'}
   seen: 'bluefs mount failed to open super: (5) Input/output error'
-  source: https://github.com/ceph/ceph/blob/main/src/os/bluestore/BlueFS.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueFS.cc
 - id: ceph-invalid-argument-could-not-find-option
   says:
   - 'Invalid argument: Could not find option: : {option}'

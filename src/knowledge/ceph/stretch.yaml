@@ -12,7 +12,7 @@ messages:
   seen:
   - 'cluster 2026-01-10T08:00:00 mon.a (mon.0) 17 : cluster [INF] f attempted to join from f [v2:10.96.1.7:3300/0,v1:10.96.1.7:6789/0]; but lacks a crush_location for stretch mode'
   - 'f attempted to join from f [v2:10.0.0.6:3300/0,v1:10.0.0.6:6789/0]; but lacks a crush_location for stretch mode'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/MonmapMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonmapMonitor.cc
 - id: ceph-cluster-but-stretch-mode-currently-only-works
   says: 'in the cluster but stretch mode currently only works with 2'
   lasts: true
@@ -24,7 +24,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.<id>', if: 'for each OSD in the arbiter zone'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.<id>', if: 'before it is removed'}
   seen: 'Error EINVAL: there are 3datacenter''s in the cluster but stretch mode currently only works with 2'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-could-not-find-location-entry-monitor
   says: 'Could not find location entry for {domain} on monitor {mon}'
   lasts: true
@@ -33,7 +33,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon set_location {mon} {domain}=<name>', if: 'with the {domain} of its node'}
   seen: 'stretch mode failed to be enabled. . Error EINVAL: Could not find location entry for zone on monitor c'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/MonmapMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonmapMonitor.cc
 - id: ceph-does-not-location-specified
   says: '{mon} does not have a location specified'
   lasts: true
@@ -43,14 +43,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon set_location <name> zone=<zone>', if: 'with the letter of the mon and the zone of its node'}
   seen: 'Error EINVAL: mon.e does not have a location specified'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/stretch-mode.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/stretch-mode.rst
 - id: ceph-instances-cluster-differing-weights
   says: 'instances in the cluster have differing weights'
   lasts: true
   means: 'the two data zones of the stretch cluster do not have the same amount of disk space, which stretch mode wants'
   cure: 'Make the OSDs of both zones equal in number and size: see the weights of the two zones in `ceph osd tree`. The operator enables stretch mode at its next reconcile.'
   seen: 'stretch mode failed to be enabled. . Error EINVAL: the 2 zoneinstances in the cluster have differing weights 393216 and 262144 but stretch mode currently requires they be the same!'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-monitors-must-use-connectivity-strategy-enable
   says: 'Monitors must use the connectivity strategy to enable stretch mode'
   means: 'the mons still choose their leader in the classic way, which stretch mode does not allow'
@@ -58,7 +58,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon set election_strategy connectivity'}
   seen: 'Error EINVAL: Monitors must use the connectivity strategy to enable stretch mode'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/stretch-mode.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/stretch-mode.rst
 - id: ceph-start-out-default-size-min
   says: 'start out with the default size/min_size, which ''{pool}'' does not'
   lasts: true
@@ -68,14 +68,14 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} size 3', if: 'while no PG is degraded, and only if no resource of Rook sets another size'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} min_size 2', if: 'and'}
   seen: 'Error EINVAL: we currently require stretch mode pools start out with the default size/min_size, which ''replicapool'' does not'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/stretch-mode.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/stretch-mode.rst
 - id: ceph-stretched-pools-must-replicated-erasure-coded
   says: 'stretched pools must be replicated; ''{pool}'' is erasure-coded'
   lasts: true
   means: 'the cluster cannot go into stretch mode, since pool {pool} is erasure coded'
   cure: 'Move the data of this pool to a replicated pool, then delete it. A stretch cluster holds four copies of everything, two in each zone, and no erasure-coded pools.'
   seen: 'stretch mode failed to be enabled. . Error EINVAL: stretched pools must be replicated; ''ec-pool'' is erasure-coded'
-  source: https://github.com/ceph/ceph/blob/tentacle/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-we-stretch-mode-but-size-does-not-match
   says: 'we are in stretch mode but size {size} does not match'
   lasts: true
@@ -86,7 +86,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a filesystem'}
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'for an object store'}
   seen: 'Error EINVAL: prepare_pool_size: we are in stretch mode but size 3 does not match!'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/stretch-mode.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/stretch-mode.rst
 - id: ceph-we-stretch-mode-cannot-create-ec-pools
   says: 'we are in stretch mode; cannot create EC pools'
   lasts: true
@@ -95,7 +95,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":null,"replicated":{"size":4}}}''', if: 'for a CephBlockPool'}
   seen: 'Error EINVAL: prepare_pool_size: we are in stretch mode; cannot create EC pools!'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/stretch-mode.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/stretch-mode.rst
 - id: ceph-you-cannot-remove-stretch-mode-tiebreaker-monitor
   says: 'you cannot remove stretch mode''s tiebreaker monitor'
   lasts: true
@@ -105,4 +105,4 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon set_new_tiebreaker <name>', if: 'when a new mon runs in the arbiter zone'}
   seen: 'Error EINVAL: you cannot remove stretch mode''s tiebreaker monitor'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/stretch-mode.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/stretch-mode.rst

@@ -20,7 +20,7 @@ messages:
   run:
   - {changes: 'fstrim -av', on: 'the client', if: 'inside the virtual machine'}
   seen: 'rpc error: code = Unimplemented desc = block-mode space reclaim is not supported'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/reclaimspace.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/reclaimspace.go'
 - id: csi-cannot-resource-csiaddonsnodes-api-group-csiaddons
   says: 'cannot {verb} resource "csiaddonsnodes" in API group "csiaddons.openshift.io"'
   releases: 'rook <1.16.0'
@@ -40,7 +40,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'from Rook 1.20'}
   seen: 'leading CSIAddonsNode "node-1" for driver "rook-ceph.rbd.csi.ceph.com" does not support NetworkFence'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/networkfence_controller.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/networkfence_controller.go
 - id: csi-driver-does-not-leader
   says:
   - 'for driver "{driver}" does not have a leader'
@@ -59,9 +59,9 @@ messages:
   - '"error": "no connections for driver: rook-ceph.rbd.csi.ceph.com"'
   - 'no leader for the ControllerService of driver "rook-ceph.rbd.csi.ceph.com"'
   source:
-  - 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/connection/connection_pool.go'
+  - 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/connection/connection_pool.go'
   - 'https://github.com/csi-addons/kubernetes-csi-addons/issues/380'
-  - 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/utils.go'
+  - 'https://github.com/csi-addons/kubernetes-csi-addons/blob/d4d7fea4e749a31ebf58c8c59494f19db43ef20a/internal/controller/replication.storage/utils.go'
 - id: csi-driver-does-not-support-reclaimspace-offline
   says: 'driver "{driver}" does not support ReclaimSpace_OFFLINE'
   lasts: true
@@ -72,7 +72,7 @@ messages:
   - {changes: 'kubectl annotate namespace {claim_ns} reclaimspace.csiaddons.openshift.io/schedule-', if: 'if its namespace has it, and no RBD claim there needs it'}
   - {changes: 'kubectl annotate storageclass {storageclass} reclaimspace.csiaddons.openshift.io/schedule-', if: 'if its StorageClass has it'}
   seen: 'leading controller for driver "rook-ceph.cephfs.csi.ceph.com" does not support ReclaimSpace_OFFLINE'
-  source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/reclaimspacejob_controller.go'
+  source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/reclaimspacejob_controller.go'
 - id: csi-driver-incorrectly-identifies-itself
   says: 'CSI driver "{driver}" incorrectly identifies itself as "{other}"'
   lasts: true
@@ -81,7 +81,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete daemonset <name>', if: 'if an operator wrote it (all its pods start anew)'}
   seen: 'CSI driver "rbd.csi.ceph.com" incorrectly identifies itself as "rook-ceph.rbd.csi.ceph.com"'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/sidecar/internal/volume-condition/volume/driver.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/sidecar/internal/volume-condition/volume/driver.go
 - id: csi-establish-connection-sidecar-tls-first-record
   says: 'Failed to establish connection with sidecar {...}tls: first record does not look like a TLS handshake'
   lasts: true
@@ -131,7 +131,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} delete csiaddonsnode <name>', if: 'if its pod was replaced'}
   seen: 'Failed to establish connection with sidecar: context deadline exceeded'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/csiaddonsnode_controller.go
 - id: csi-failed-find-namespace-where-driver-pods-dots-their
   says: 'failed to find the namespace where driver "{driver}" is running'
   if: ['Driver/{driver} spec']
@@ -190,8 +190,8 @@ messages:
   - 'lease "rook-ceph-rbd-csi-ceph-com-csi-addons" for driver "rook-ceph.rbd.csi.ceph.com" does not have a leader'
   - 'no leader for the ControllerService of driver "rook-ceph.rbd.csi.ceph.com"'
   source:
-  - https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/connection/connection_pool.go
-  - 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/utils.go'
+  - https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/connection/connection_pool.go
+  - 'https://github.com/csi-addons/kubernetes-csi-addons/blob/d4d7fea4e749a31ebf58c8c59494f19db43ef20a/internal/controller/replication.storage/utils.go'
 - id: csi-make-node-request-operation-given-volume-id
   says: 'Failed to make node request: an operation with the given Volume ID'
   releases: 'csi-addons <=0.14.0'
@@ -217,7 +217,7 @@ messages:
   means: 'the container csi-addons wants a token from its controller, which sends none: only one of them runs with --enable-auth'
   cure: 'Run the csi-addons controller and the csi-addons containers of the drivers in releases that belong together, with the same value of --enable-auth; both have it on by default.'
   seen: 'rpc error: code = Unauthenticated desc = missing authorization token'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/kubernetes/token/grpc.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/kubernetes/token/grpc.go
 - id: csi-multi-node-space-reclaim-not-supported
   says: 'multi-node space reclaim is not supported'
   lasts: true
@@ -227,7 +227,7 @@ messages:
   - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} reclaimspace.csiaddons.openshift.io/schedule-'}
   - {changes: 'fstrim -v <mount point>', on: 'the client', if: 'inside the pod or the virtual machine'}
   seen: 'rpc error: code = Unimplemented desc = multi-node space reclaim is not supported'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/reclaimspace.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/reclaimspace.go'
 - id: csi-no-connections-driver
   says: 'no connections for driver: {driver}'
   lasts: true
@@ -307,7 +307,7 @@ messages:
   means: 'the job is for volume {volume}, which no CSI driver made, so there is no driver that could do the work'
   cure: 'Delete the job, and name only claims whose volume comes from a CSI driver.'
   seen: '"local-pv-1" PV is not a CSI PVC'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/encryptionkeyrotationjob_controller.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/encryptionkeyrotationjob_controller.go
 - id: csi-rbd-map-108-cannot-send-after-transport
   says: 'rbd: map failed: (108) Cannot send after transport endpoint shutdown'
   means: Ceph has blocked the address of this node (blocklist), after a fence or a broken lock
@@ -379,4 +379,4 @@ messages:
   means: the job needs a volume that is mounted, and no node has it now
   cure: 'Start the pod that uses the claim and run the job again. With attachRequired: false there are no VolumeAttachments, and such jobs cannot work.'
   seen: 'unable to find nodeID for pv: pvc-1'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/encryptionkeyrotationjob_controller.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/encryptionkeyrotationjob_controller.go

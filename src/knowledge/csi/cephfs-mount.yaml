@@ -26,7 +26,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume getpath {filesystem} <subvolume> --group_name <group>', if: 'for the real path'}
   seen: 'ceph-fuse[12595]: ceph mount failed with (2) No such file or directory'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph_fuse.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_fuse.cc
 - id: csi-ceph-mount-failed-1-operation-not-permitted
   says: 'ceph mount failed with (1) Operation not permitted'
   lasts: true
@@ -46,7 +46,7 @@ messages:
   run:
   - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if an MDS is active and firewalld closes the ports'}
   seen: 'ceph-fuse[1234]: ceph mount failed with (110) Connection timed out'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph_fuse.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_fuse.cc
 - id: csi-cephfs-csi-ceph-not-found-list-registered
   says: 'cephfs.csi.ceph.com not found in the list of registered CSI drivers'
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_CEPHFS = false']
@@ -120,7 +120,7 @@ messages:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'for all pods on {node} that use the volume'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if the mount stays, before the reboot'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : kubernetes.io/csi: attacher.MountDevice failed to create dir "/var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/ab12/globalmount":  mkdir /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/ab12/globalmount: file exists'
-  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_attacher.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_attacher.go
 - id: csi-globalmount-permission-denied
   says: 'globalmount: permission denied'
   lasts: true
@@ -131,7 +131,7 @@ messages:
   - {changes: 'kubectl -n {claim_ns} scale <workload> --replicas=<count>', if: 'when its pods are gone'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if the mount stays, before the reboot'}
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : rpc error: code = Internal desc = stat /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount: permission denied'
-  source: https://github.com/ceph/ceph-csi/blob/devel/docs/ceph-mount-corruption.md
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/docs/ceph-mount-corruption.md
 - id: csi-kubernetes-csi-mount-file-exists
   says: 'kubernetes.io~csi/{volume}/mount: file exists'
   lasts: true
@@ -287,7 +287,7 @@ messages:
   - 'rados: ret=-22, Invalid argument: "Traceback (most recent call last): cephfs.Error: error calling ceph_mount: Connection timed out [Errno 110]"'
   source:
   - 'https://github.com/rook/rook/issues/11521'
-  - 'https://github.com/ceph/ceph/blob/main/doc/cephfs/troubleshooting.rst'
+  - 'https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/troubleshooting.rst'
   - 'https://github.com/rook/rook/issues/7156'
 - id: csi-mount-error-110-connection-timed-out
   says: 'mount error 110 = Connection timed out'
@@ -331,7 +331,7 @@ messages:
   run:
   - {changes: 'firewall-cmd --permanent --add-service=ceph && firewall-cmd --reload', on: 'each host of an MDS, if it is on the host network', if: 'if an MDS is active and firewalld closes its ports'}
   seen: 'mount error 5 = Input/output error'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/troubleshooting.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/troubleshooting.rst
 - id: csi-mount-error-no-mds
   says: 'mount error: no mds'
   means: no MDS of the file system is active, or the mount uses a protocol that does not fit the monitor port
@@ -372,7 +372,7 @@ messages:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'for all pods on {node} that use the volume'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if other pods keep it in use there'}
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : rpc error: code = Internal desc = staging path /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/0a1b/globalmount for volume 0001-0009-rook-ceph-0000000000000001-aa is not a mountpoint'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/nodeserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/nodeserver.go
 - id: csi-transport-endpoint-not-connected
   says: 'transport endpoint is not connected'
   unless: 'RGWWatcher'
@@ -393,4 +393,4 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with kernel or fuse as mounter, or without it'}
   seen: 'rpc error: code = InvalidArgument desc = unknown mounter ''ceph''. Valid options are ''fuse'' and ''kernel'''
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/store/volumeoptions.go

@@ -6,7 +6,7 @@ messages:
   cure: 'Make the claim again with volumeMode: Filesystem, or with a StorageClass of RBD.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeMode']
   seen: 'rpc error: code = Unimplemented desc = block volume not supported'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/validator.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/validator.go'
 - id: csi-could-not-find-metadata-pool
   says:
   - 'could not find metadata pool for {fs}'
@@ -103,14 +103,14 @@ messages:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   - {reads: 'kubectl get pv {pv} -o yaml > {pv}.yaml'}
   seen: 'failed to parse preProvisionedVolume: strconv.ParseBool: parsing "yes": invalid syntax'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/cephfs/store/volumeoptions.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/store/volumeoptions.go
 - id: csi-fscid-not-found-ceph-cluster
   says: 'fscID ({id}) not found in Ceph cluster'
   lasts: true
   means: 'the volume lies in the CephFS filesystem with number {id}, which no longer exists'
   cure: 'Find out who deleted the filesystem: one that was made again under the same name has another number and none of the old volumes. Restore the data from a backup into a new volume.'
   seen: 'pool not found: fscID (1) not found in Ceph cluster'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/core/filesystem.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/core/filesystem.go'
 - id: csi-invalid-value-specified-ceph-dir-subvolume
   says: 'invalid value specified for ceph.dir.subvolume'
   means: the directory /volumes/csi was itself marked as a subvolume, so no volume can be made below it
@@ -128,7 +128,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'unless the volume was made by hand, with {field} in the parameters'}
   seen: 'rpc error: code = InvalidArgument desc = missing required field fsName'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/store/volumeoptions.go'
 - id: csi-missing-required-field-monitors
   says: 'missing required field monitors'
   lasts: true
@@ -189,7 +189,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone status {filesystem} <subvolume> csi', if: 'for the state of the copy'}
   seen: 'rados: ret=-11, Resource temporarily unavailable: "subvolume ''csi-vol-1'' is not ready for operation snap-create"'
-  source: 'https://github.com/ceph/ceph/blob/main/src/pybind/mgr/volumes/fs/operations/versions/subvolume_v1.py'
+  source: 'https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/versions/subvolume_v1.py'
 - id: csi-parameter-cannot-empty
   says: 'parameter ''{field}'' cannot be empty'
   lasts: true
@@ -199,7 +199,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'unless the volume was made by hand, with a value for {field} or without it'}
   seen: 'rpc error: code = InvalidArgument desc = parameter ''pool'' cannot be empty'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/cephfs/store/volumeoptions.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/store/volumeoptions.go
 - id: csi-rados-ret-1-operation-not-permitted
   says: 'desc = rados: ret=-1, Operation not permitted'
   means: the CSI user may log in, but has no right to write to these pools; for CephFS the rights ask for a tag that the pools lack
@@ -231,7 +231,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"quotas":{"maxSize":"<size>"}}}''', if: 'for the quota of a pool'}
   - {changes: 'kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":"<size>"}}''', if: 'for the quota of a subvolume group'}
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-122, Disk quota exceeded'
-  source: 'https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst'
+  source: 'https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst'
 - id: csi-subvolume-group-does-not-exist
   says: 'subvolume group ''{group}'' does not exist'
   means: 'CephFS has no subvolume group {group}, in which the CSI driver puts its volumes'
@@ -296,4 +296,4 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'without topologyConstrainedPools, and with volumeBindingMode Immediate'}
   seen: 'rpc error: code = InvalidArgument desc = topology based provisioning is not supported for CephFS backed volumes'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/store/volumeoptions.go

@@ -15,7 +15,7 @@ messages:
   means: 'no ReferenceGrant in namespace {source_ns} lets claims of namespace {claim_ns} copy {source}'
   cure: 'Create a ReferenceGrant in namespace {source_ns} that names PersistentVolumeClaim of namespace {claim_ns} under from, and {kind} under to. Or make the copy in namespace {source_ns}.'
   seen: 'accessing prod/nightly of VolumeSnapshot dataSource from dev/data isn''t allowed'
-  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/util.go'
+  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/util.go'
 - id: csi-all-cloner-threads-busy
   says: 'all cloner threads are busy'
   means: 'CephFS copies only a few snapshots at once, four by default, and takes no more until one is done'
@@ -65,21 +65,21 @@ messages:
   means: 'the volume to copy is itself only a view of a CephFS snapshot, and ceph-csi before 3.10 cannot copy such volumes'
   cure: 'Fill the new claim from the VolumeSnapshot itself instead, or upgrade Rook to 1.13 or later.'
   seen: 'rpc error: code = InvalidArgument desc = cloning snapshot-backed volumes is currently not supported'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.9/internal/cephfs/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.9.0/internal/cephfs/controllerserver.go
 - id: csi-creating-read-only-clone-snapshot-backed-volume
   says: 'creating read-only clone from a snapshot-backed volume is not supported'
   lasts: true
   means: 'the source of the new claim is itself only a view of a snapshot, and no further view can be made of it'
   cure: 'Make the new claim from the VolumeSnapshot itself, with the same StorageClass.'
   seen: 'rpc error: code = InvalidArgument desc = creating read-only clone from a snapshot-backed volume is not supported'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/controllerserver.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/controllerserver.go'
 - id: csi-datasourceref-namespace-specified
   says: 'dataSourceRef namespace specified but the CrossNamespaceVolumeDataSource feature is disabled'
   lasts: true
   means: 'the claim copies from another namespace, and this function is switched off in the provisioner'
   cure: 'Make the copy in the namespace of its source. Or switch on the feature gate CrossNamespaceVolumeDataSource in kube-apiserver, kube-controller-manager and the container csi-provisioner, and create a ReferenceGrant.'
   seen: 'dataSourceRef namespace specified but the CrossNamespaceVolumeDataSource feature is disabled'
-  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
+  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go'
 - id: csi-does-not-belong-right-apigroup-expected
   says: 'does not belong to the right APIGroup. Expected {wanted}'
   lasts: true
@@ -87,7 +87,7 @@ messages:
   cure: 'Make the claim again with apiGroup: {wanted} in spec.dataSource, beside kind and name.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.dataSource']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": the PVC source does not belong to the right APIGroup. Expected snapshot.storage.k8s.io, Got v1'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-does-not-support-required-features
   says: 'does not support required features'
   in: [csi-, rook-ceph.]
@@ -103,7 +103,7 @@ messages:
   cure: 'Name the StorageClass of the claim to copy, if its driver can clone (RBD and CephFS can). Otherwise make an empty claim and copy the files with a pod that mounts both.'
   look: ['StorageClass/{storageclass} provisioner']
   seen: 'failed to provision volume with StorageClass "local": CSI driver does not support clone operations: controller CLONE_VOLUME capability is not reported'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-driver-does-not-support-snapshot-restore
   says: 'CSI driver does not support snapshot restore'
   lasts: true
@@ -111,7 +111,7 @@ messages:
   cure: 'Name a StorageClass of the driver that made the snapshot, which for Ceph is the RBD or the CephFS driver.'
   look: ['StorageClass/{storageclass} provisioner']
   seen: 'failed to provision volume with StorageClass "local": CSI driver does not support snapshot restore: controller CREATE_DELETE_SNAPSHOT capability is not reported'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-filesystem-duplicate-uuid
   says: 'Filesystem has duplicate UUID'
   lasts: true
@@ -142,7 +142,7 @@ messages:
   - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'when the new claim is gone, before it is made again'}
   seen: 'Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], failed to process volumes=[data]: error processing PVC shop/data: found PV object pvc-1 but its pv.Spec.ClaimRef.UID 11 does not point to claim.UID 22'
-  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
 - id: csi-getting-handle-datasource-type-persistentvolumeclaim
   says: 'error getting handle for DataSource Type PersistentVolumeClaim by Name {source}: error getting PVC'
   overrides: [kubernetes-persistentvolumeclaim-not-found]
@@ -150,7 +150,7 @@ messages:
   means: 'the claim is to be a copy of claim {source}, which does not exist in its namespace'
   cure: 'A claim can copy only claims of its own namespace. Correct the name in spec.dataSource and make the claim again.'
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error getting handle for DataSource Type PersistentVolumeClaim by Name data: error getting PVC data (namespace "shop") from api server: persistentvolumeclaim "data" not found'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-globalmount-stale-file-handle
   says: 'globalmount: stale file handle'
   lasts: true
@@ -179,7 +179,7 @@ messages:
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeMode'
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.dataSource'
   seen: 'the source PVC and destination PVCs must have the same volume mode for cloning.  Source is Block, but new PVC requested Filesystem'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-parent-chain-too-long
   says: 'parent chain is too long ('
   lasts: true
@@ -199,7 +199,7 @@ messages:
   run:
   - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if its data is still needed, at once, for the volume of {claim}'}
   seen: 'error getting handle for DataSource Type PersistentVolumeClaim by Name data-0: the PVC DataSource data-0 is currently being deleted'
-  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
+  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go'
 - id: csi-rbd-map-failed-95-operation-not-supported
   says: 'rbd: map failed: (95) Operation not supported'
   means: the kernel of the node is too old for the features of this RBD image, such as object-map, fast-diff and deep-flatten
@@ -219,7 +219,7 @@ messages:
   run:
   - {disrupts: 'helm -n {object_ns} upgrade <release> ceph-csi-rbd --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.hardMaxCloneDepth=8', if: 'with the version of the chart that is installed'}
   seen: 'rbdhardmaxclonedepth flag value should be between 1 and 14'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/cmd/cephcsi.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/cmd/cephcsi.go
 - id: csi-rbdsoftmaxclonedepth-flag-value-should-not-greater
   says: 'rbdsoftmaxclonedepth flag value should not be greater than rbdhardmaxclonedepth'
   lasts: true
@@ -228,7 +228,7 @@ messages:
   run:
   - {disrupts: 'helm -n {object_ns} upgrade <release> ceph-csi-rbd --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.softMaxCloneDepth=4 --set provisioner.hardMaxCloneDepth=8', if: 'with the version of the chart that is installed'}
   seen: 'rbdsoftmaxclonedepth flag value should not be greater than rbdhardmaxclonedepth'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/cmd/cephcsi.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/cmd/cephcsi.go
 - id: csi-snapshot-pending-clones
   says: 'snapshot {id} has pending clones'
   means: a volume is still being made from the snapshot, so it cannot be deleted

@@ -28,7 +28,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if monitors were moved'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
-  source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/external-cluster/external-cluster.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/external-cluster/external-cluster.md
 - id: csi-connecting-rados-ret-110-connection-timed-out
   says: 'connecting failed: rados: ret=-110, Connection timed out'
   means: 'no monitor answers the CSI pod: wrong addresses, a firewall, or no quorum'
@@ -66,7 +66,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with clusterID set to {ns} in the parameters'}
   seen: 'rpc error: code = InvalidArgument desc = empty cluster ID to provision volume from'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - id: csi-empty-monitor-list-cluster-id-config
   says: 'empty monitor list for cluster ID ({id}) in config'
   means: 'the CSI configuration has cluster {id} without any monitor address'
@@ -164,7 +164,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd namespace ls {pool}'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-2, No such file or directory'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/image/CreateRequest.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/image/CreateRequest.cc
 - id: csi-provision-volume-storageclass-create-rbd-rados-namespace-csi
   says: 'failed to provision volume with StorageClass "{class}": {...}failed to create rbd image: rbd: ret=-2, No such file'
   if: ['StorageClass/{class} parameters.pool', 'StorageClass/{class} no parameters.dataPool']
@@ -176,4 +176,4 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd namespace ls {value}'}
   - {changes: 'rbd namespace create {value}/<namespace>', on: 'a host of Ceph', if: 'for an external cluster'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-2, No such file or directory'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/image/CreateRequest.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/image/CreateRequest.cc

@@ -9,7 +9,7 @@ messages:
   - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if you still need the data'}
   - {changes: 'kubectl annotate pv {volume} --overwrite volume.kubernetes.io/provisioner-deletion-secret-name=<secret> volume.kubernetes.io/provisioner-deletion-secret-namespace={ns}', if: 'only if its data may go, as the deletion then goes on'}
   seen: 'claim reference does not exists in volume: pvc-1, proceeding to delete without secrets.'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-connecting-failed-rados-ret-13
   says: 'connecting failed: rados: ret=-13'
   if: ['CephCluster spec.external.enable = true']
@@ -92,7 +92,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"{user}"}}''', if: 'for the secret that the StorageClass names'}
   seen: 'cephx server client.client.kubernetes: couldn''t find entity name: client.client.kubernetes'
-  source: 'https://github.com/ceph/ceph/blob/main/src/auth/cephx/CephxServiceHandler.cc'
+  source: 'https://github.com/ceph/ceph/blob/v20.2.4/src/auth/cephx/CephxServiceHandler.cc'
 - id: csi-create-rbd-image-ret-1-operation-not-permitted
   says: 'failed to create rbd image: rbd: ret=-1, Operation not permitted'
   lasts: true
@@ -114,7 +114,7 @@ messages:
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the right name and namespace in the file'}
   - {changes: 'kubectl -n {ns} get secret <right-secret> -o json | jq ''{apiVersion, kind, type, data, metadata: {"name": "{secret}"}}'' | kubectl -n {where} create -f -', if: 'for volumes that exist, with the Secret that they should name'}
   seen: 'failed to provision volume with StorageClass "ceph-block": error getting secret rook-csi-rbd-provisioner in namespace rook-ceph: secrets "rook-csi-rbd-provisioner" not found'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-error-resolving-value-invalid-tokens
   says: 'error resolving value {...}: invalid tokens: ['
   lasts: true
@@ -124,7 +124,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with plain names in secret-name and secret-namespace'}
   seen: 'failed to provision volume with StorageClass "block": error resolving value "${pvc.annotations[''team'']}": invalid tokens: ["pvc.annotations[''team'']"]'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-failed-blocklist-client
   says: 'failed to blocklist client'
   means: a dead client still owns the exclusive lock of the image, and this Ceph user may not block it
@@ -146,7 +146,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if {where} is the namespace of the CephCluster'}
   - {changes: 'kubectl -n {where} create secret generic {secret} --from-literal=userID=<user> --from-literal=userKey=<key>', if: 'if the cluster has moved, with the values of the secret in {ns}'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : fetching NodeStageSecretRef rook-ceph/rook-csi-rbd-node failed: kubernetes.io/csi: failed to find the secret rook-csi-rbd-node in the namespace rook-ceph with error: secrets "rook-csi-rbd-node" not found'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/csi_util.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_util.go
 - id: csi-failed-get-storageclass-proceeding-delete-without
   says: 'failed to get storageclass: {class}, proceeding to delete without secrets'
   overrides: [kubernetes-storageclass-storage-not-found]
@@ -156,7 +156,7 @@ messages:
   run:
   - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'for each volume whose data you still need, before the class is made again'}
   seen: 'failed to get storageclass: rook-ceph-block, proceeding to delete without secrets. storageclass.storage.k8s.io "rook-ceph-block" not found'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-failed-provision-volume-provided-secret-empty
   says: 'failed to provision volume{...}provided secret is empty'
   means: the StorageClass names no secret for provisioning, or that secret has no data
@@ -183,8 +183,8 @@ messages:
   - 'MountVolume.SetUp failed for volume "pvc-1" : fetching NodePublishSecretRef rook-ceph/rook-csi-rbd-node failed: secrets "rook-csi-rbd-node" not found'
   - 'AttachVolume.Attach failed for volume "pvc-1" : failed to load secret "rook-ceph/rook-csi-rbd-provisioner": secrets "rook-csi-rbd-provisioner" not found'
   source:
-  - https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_attacher.go
-  - https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_mounter.go
+  - https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_attacher.go
+  - https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_mounter.go
   - https://github.com/kubernetes-csi/external-attacher/blob/release-4.12/pkg/controller/csi_handler.go
 - id: csi-id-client
   says:
@@ -255,7 +255,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with {ns} in every secret-namespace'}
   seen: 'failed to provision volume with StorageClass "block": "rook_ceph" is not a valid namespace name'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-not-valid-secret-name
   says: 'which is not a valid secret name'
   lasts: true
@@ -266,7 +266,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if the StorageClass has the placeholder, with the plain name of the secret'}
   seen: '"${pvc.annotations[''team'']}" resolved to "" which is not a valid secret name'
-  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
+  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go'
 - id: csi-not-valid-secret-name-class-names-no-possible
   says: '"{secret}" is not a valid secret name'
   unless: 'resolved to'
@@ -277,7 +277,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with plain names in secret-name and secret-namespace'}
   seen: 'failed to provision volume with StorageClass "block": "Rook_CSI" is not a valid secret name'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-open-etc-ceph-keyring-read-only-file
   says: 'open /etc/ceph/keyring: read-only file system'
   lasts: true
@@ -334,7 +334,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with {ns} in place of the placeholder'}
   seen: '"${pvc.namespace}_csi" resolved to "shop_csi" which is not a valid namespace name'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-secrets-specified-both
   says: 'secrets specified, Both must be specified'
   lasts: true
@@ -344,7 +344,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with both secret-name and secret-namespace in the file'}
   seen: 'failed to get name and namespace template from params: either name and namespace for Provisioner secrets specified, Both must be specified'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-secrets-specified-parameters-both-csi
   says: 'secrets specified in parameters with both "csi" and'
   means: 'the class names the same secret twice, with the old parameters csi...SecretName and the new ones csi.storage.k8s.io/...-secret-name'
@@ -353,7 +353,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with the csi.storage.k8s.io/ parameters alone'}
   seen: 'failed to get name and namespace template from params: Provisioner secrets specified in parameters with both "csi" and "csi.storage.k8s.io/" keys'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-secrets-specified-parameters-but-value-either
   says: 'secrets specified in parameters but value of either namespace or name is empty'
   lasts: true
@@ -363,4 +363,4 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with plain names in secret-name and secret-namespace'}
   seen: 'failed to get name and namespace template from params: Provisioner secrets specified in parameters but value of either namespace or name is empty'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go

@@ -68,8 +68,8 @@ messages:
   - 'mount error 110 = Connection timed out'
   source:
   - 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go'
-  - https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/network-providers.md
-  - https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/network-providers.md
+  - https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/network-providers.md
+  - https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/network-providers.md
 - id: csi-context-deadline-exceeded-osd-full-ceph
   says: 'desc = context deadline exceeded'
   in: ['csi-', 'rook-ceph.', 'ceph-csi']
@@ -100,7 +100,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_DRIVER_NAME_PREFIX":"<prefix>"}}''', if: 'up to Rook 1.19, before any volume is made'}
   seen: 'driver name length should be less than 63 chars'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/util/util.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/util.go'
 - id: csi-failed-read-config-file-rados-ret-22
   says: 'failed to read config file "{file}": rados: ret=-22'
   lasts: true
@@ -111,7 +111,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when it is corrected'}
   - {changes: 'kubectl -n {operator_ns} edit configmap ceph-config', if: 'instead, without Rook'}
   seen: 'failed to read config file "/etc/ceph/ceph.conf": rados: ret=-22, Invalid argument'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/conn_pool.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go
 - id: csi-fuse-unknown-option-o-nonempty
   says: 'fuse: unknown option(s): `-o nonempty'
   lasts: true
@@ -150,7 +150,7 @@ messages:
   seen:
   - 'modprobe: FATAL: Module ceph not found in directory /lib/modules/5.15.0-1060-kvm'
   - 'rpc error: code = Internal desc = an error (exit status 1) occurred while running modprobe args: [ceph]'
-  source: 'https://github.com/rook/rook/blob/master/Documentation/Getting-Started/Prerequisites/prerequisites.md'
+  source: 'https://github.com/rook/rook/blob/v1.20.6/Documentation/Getting-Started/Prerequisites/prerequisites.md'
 - id: csi-occurred-while-running-modprobe-args-ceph
   says: 'occurred while running modprobe args: [ceph]'
   lasts: true
@@ -188,7 +188,7 @@ messages:
   means: 'Ceph takes no more data: the pool or an OSD under it is full'
   cure: 'Look with "ceph df" and "ceph health detail" at what is full. Add OSDs or delete claims that nobody needs through Kubernetes; never remove images by hand. The request is repeated by itself.'
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-28, No space left on device'
-  source: 'https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst'
+  source: 'https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst'
 - id: csi-slow-grpc-call
   says: 'Slow GRPC call {method} ('
   weak: true
@@ -251,7 +251,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook manages the driver'}
   - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config', if: 'if you wrote the ConfigMap yourself'}
   seen: 'unmarshal failed (invalid character ''}'' looking for beginning of object key string), raw buffer response: [{"clusterID": "a", }]'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/csiconfig.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/csiconfig.go
 - id: csi-wrong-peer-want-got
   says:
   - 'wrong peer, want {wanted}, got {got}'

@@ -25,7 +25,7 @@ messages:
   - 'StorageClass/{storageclass} parameters.encrypted'
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.dataSource'
   seen: 'rpc error: code = InvalidArgument desc = cannot clone from volume replicapool/csi-vol-1: cannot create encrypted volume from unencrypted volume "replicapool/csi-vol-1"'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/rbd_util.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - id: csi-cannot-create-resource-serviceaccounts-token
   says: 'cannot create resource "serviceaccounts/token"'
   lasts: true
@@ -36,7 +36,7 @@ messages:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same if the ServiceAccount begins with ceph-csi-'}
   - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation'}
   seen: 'serviceaccounts "ceph-csi-vault-sa" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot create resource "serviceaccounts/token" in API group "" in the namespace "tenant"'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/deploy/rbd/kubernetes/csi-provisioner-rbac.yaml'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/deploy/rbd/kubernetes/csi-provisioner-rbac.yaml'
 - id: csi-cannot-create-unencrypted-volume-encrypted
   says: 'cannot create unencrypted volume from encrypted volume'
   lasts: true
@@ -46,7 +46,7 @@ messages:
   - 'StorageClass/{storageclass} parameters.encrypted'
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.dataSource'
   seen: 'rpc error: code = InvalidArgument desc = cannot restore from snapshot replicapool/csi-snap-1: cannot create unencrypted volume from encrypted volume "replicapool/csi-vol-1"'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/rbd_util.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - id: csi-code-invalidargument-strconv-parsebool-parsing
   says:
   - 'code = InvalidArgument desc = strconv.ParseBool: parsing "{word}": invalid syntax'
@@ -61,8 +61,8 @@ messages:
   - 'rpc error: code = InvalidArgument desc = strconv.ParseBool: parsing "yes": invalid syntax'
   - 'failed to init KMS: invalid value set in ''encrypted'': yes (should be "true" or "false"): strconv.ParseBool: parsing "yes": invalid syntax'
   source:
-  - https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/encryption.go
-  - https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/crypto.go
+  - https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/encryption.go
+  - https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/crypto.go
 - id: csi-device-luks-still-use
   says: 'Device luks-{...}is still in use'
   means: 'the encrypted volume cannot be closed, since something on this node still has it mounted or open'
@@ -72,7 +72,7 @@ messages:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if nothing else frees it, before the reboot'}
   - {reads: 'lsblk; grep luks /proc/*/mountinfo', on: '{node}'}
   seen: 'Device luks-rbd-0001-0009-rook-ceph-0000000000000002-1 is still in use.'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/cryptsetup.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/cryptsetup.go
 - id: csi-device-mapper-reload-ioctl-failed-invalid-argument
   says: 'device-mapper: reload ioctl on {device} {...}failed: Invalid argument'
   lasts: true
@@ -100,14 +100,14 @@ messages:
   means: 'the volume shall be encrypted file by file, but its folder was made without encryption, since an earlier first mount broke off'
   cure: 'If the claim is new and empty, delete it and make it again. If it holds data, mount nothing over it: take a snapshot first, then copy the data into a new encrypted claim.'
   seen: 'file encryption setup for volume failed: path /var/lib/kubelet/plugins/x/globalmount/ceph-csi-encrypted does not have the encrypted inode flag set. Encryption init must have failed'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/fscrypt/fscrypt.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/fscrypt/fscrypt.go
 - id: csi-encrypted-volumes-do-not-support-resize
   says: 'encrypted volumes do not support resize'
   lasts: true
   means: 'this old release of ceph-csi cannot enlarge encrypted volumes'
   cure: 'Upgrade Rook to 1.8 or later; the volume is then enlarged by itself. Until then, copy the data into a new claim of the size you need.'
   seen: 'rpc error: code = InvalidArgument desc = encrypted volumes do not support resize (replicapool/csi-vol-1)'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.3/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.3.1/internal/rbd/controllerserver.go
 - id: csi-failed-get-device-path-w-nil
   says: 'failed to get the device path for "{image}": %!w(<nil>)'
   means: 'the key of an encrypted volume can only be changed on a node where it is mapped, and image {image} is not mapped there now'
@@ -115,7 +115,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'if a pod on that node uses the volume'}
   seen: 'rpc error: code = Internal desc = failed to get the device path for "replicapool/csi-vol-1": %!w(<nil>)'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/encryption.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/encryption.go
 - id: csi-failed-open-key-file
   says: 'Failed to open key file'
   lasts: true
@@ -143,14 +143,14 @@ messages:
   - 'fscrypt: filesystem mount /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount does not support fscrypt'
   source:
   - https://github.com/siderolabs/pkgs/pull/1638
-  - 'https://github.com/ceph/ceph-csi/blob/devel/internal/util/fscrypt/fscrypt.go'
+  - 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/fscrypt/fscrypt.go'
 - id: csi-fscrypt-unsupported-state-metadata
   says: 'fscrypt: unsupported state metadata='
   lasts: true
   means: 'the folder of this CephFS volume is half set up for encryption: an earlier try broke off between writing the key data and locking the folder'
   cure: 'If the volume is new and holds nothing, delete the claim and make it again. If it held data, keep the volume and its key in the key store, and restore a backup into a new claim.'
   seen: 'fscrypt: unsupported state metadata=true kernel_policy=false'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/fscrypt/fscrypt.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/fscrypt/fscrypt.go
 - id: csi-fuse-mounter-does-not-support-encryption
   says: 'FUSE mounter does not support encryption'
   lasts: true
@@ -163,7 +163,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if mounter is fuse, with kernel there or without it'}
   seen: 'FUSE mounter does not support encryption'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/nodeserver.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/nodeserver.go'
 - id: csi-invalid-encryption-type
   says: 'desc = invalid encryption type'
   lasts: true
@@ -174,7 +174,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with block (RBD) or file (CephFS) as encryptionType'}
   seen: 'rpc error: code = InvalidArgument desc = invalid encryption type'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/encryption.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/encryption.go'
 - id: csi-key-rotation-not-supported-unencrypted-device
   says: 'key rotation not supported for unencrypted device'
   lasts: true
@@ -185,7 +185,7 @@ messages:
   - {changes: 'kubectl annotate namespace {claim_ns} keyrotation.csiaddons.openshift.io/schedule-', if: 'if its namespace has it, and no encrypted claim there needs it'}
   - {changes: 'kubectl annotate storageclass {storageclass} keyrotation.csiaddons.openshift.io/schedule-', if: 'if its StorageClass has it'}
   seen: 'rpc error: code = Internal desc = key rotation not supported for unencrypted device'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/encryption.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/encryption.go'
 - id: csi-key-rotation-unsupported-non-block-encrypted-device
   says: 'key rotation unsupported for non block encrypted device'
   lasts: true
@@ -196,13 +196,13 @@ messages:
   - {changes: 'kubectl annotate namespace {claim_ns} keyrotation.csiaddons.openshift.io/schedule-', if: 'if its namespace has it, and no other claim there needs it'}
   - {changes: 'kubectl annotate storageclass {storageclass} keyrotation.csiaddons.openshift.io/schedule-', if: 'if its StorageClass has it'}
   seen: 'rpc error: code = Internal desc = key rotation unsupported for non block encrypted device'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/encryption.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/encryption.go
 - id: csi-lock-already-held-another-client-cookie-pair
   says: 'lock is already held by another client and cookie pair for {volume} volume'
   means: 'another node is setting up the encryption of the same CephFS volume at this moment, or ended while it did'
   cure: 'Wait a few minutes; the lock runs out by itself and the mount is tried again.'
   seen: 'failed to lock volume ID 0001-0009-rook-ceph-0000000000000001-ab12: lock is already held by another client and cookie pair for 0001-0009-rook-ceph-0000000000000001-ab12 volume'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/lock/lock.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/lock/lock.go
 - id: csi-map-failed-22-invalid-argument
   says:
   - 'map failed: (22) Invalid argument'
@@ -217,7 +217,7 @@ messages:
   seen:
   - 'rbd: sysfs write failed rbd: map failed: (22) Invalid argument'
   - 'mount error 22 = Invalid argument'
-  source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: csi-missing-encryption-passphrase-secrets-ceph-csi-in-3-8
   says: 'missing encryption passphrase in secrets'
   releases: 'ceph-csi =3.8.0'
@@ -302,4 +302,4 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with file as encryptionType, or without encrypted'}
   seen: 'unsupported encryption type block. only supported type is ''file'''
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/store/volumeoptions.go

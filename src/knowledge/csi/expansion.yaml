@@ -8,7 +8,7 @@ messages:
   - {disrupts: 'kubectl -n {claim_ns} scale <workload> --replicas=0', if: 'for the workload that mounts the claim'}
   - {changes: 'kubectl -n {claim_ns} scale <workload> --replicas=<count>', if: 'when the claim has its new size'}
   seen: 'Unable to expand shop/data because CSI driver disk.example.com only supports offline expansion and volume is currently in-use'
-  source: https://github.com/kubernetes-csi/external-resizer/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-resizer/blob/v2.2.1/pkg/controller/controller.go
 - id: csi-because-expansion-previously-failed-infeasible-error
   says: 'because expansion previously failed with infeasible error'
   weak: true
@@ -20,7 +20,7 @@ messages:
   run:
   - {changes: 'kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"resources":{"requests":{"storage":"<size>"}}}}''', if: 'from Kubernetes 1.32, to ask for less, but more than it has'}
   seen: 'skipping volume expansion for pvc shop/data, because expansion previously failed with infeasible error'
-  source: https://github.com/kubernetes-csi/external-resizer/blob/release-2.2/pkg/controller/expand_and_recover.go
+  source: https://github.com/kubernetes-csi/external-resizer/blob/v2.2.1/pkg/controller/expand_and_recover.go
 - id: csi-cannot-list-resource-volumeattributesclasses
   says: 'cannot list resource "volumeattributesclasses"'
   weak: true
@@ -40,7 +40,7 @@ messages:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same if the ServiceAccount begins with ceph-csi-'}
   - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation'}
   seen: 'persistentvolumeclaims "data" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot patch resource "persistentvolumeclaims/status" in API group "" in the namespace "default"'
-  source: 'https://github.com/kubernetes-csi/external-resizer/blob/master/deploy/kubernetes/rbac.yaml'
+  source: 'https://github.com/kubernetes-csi/external-resizer/blob/v2.2.1/deploy/kubernetes/rbac.yaml'
 - id: csi-driver-neither-supports-controller-resize-nor
   says: 'CSI driver neither supports controller resize nor node resize'
   lasts: true
@@ -50,7 +50,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for manifests of your own, to remove csi-resizer'}
   seen: 'CSI driver neither supports controller resize nor node resize'
-  source: https://github.com/kubernetes-csi/external-resizer/blob/master/pkg/resizer/csi_resizer.go
+  source: https://github.com/kubernetes-csi/external-resizer/blob/v2.2.1/pkg/resizer/csi_resizer.go
 - id: csi-failed-get-device-stagingtarget-path
   says: 'failed to get device for stagingtarget path {path}'
   means: 'the volume is mounted on this node, but its image is no longer in the list of mapped devices there, so the file system cannot be enlarged'
@@ -58,7 +58,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'for the pod that uses the volume'}
   seen: 'rpc error: code = Internal desc = failed to get device for stagingtarget path /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/nodeserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/nodeserver.go
 - id: csi-failed-unmarshall-stashed-json-image-metadata-path
   says: 'failed to unmarshall stashed JSON image metadata from path ({path}):'
   lasts: true
@@ -69,14 +69,14 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} exec <node plugin pod> -c csi-rbdplugin -- rbd device unmap <device>', if: 'for the device of its image'}
   - {changes: 'rm {path}', on: '{node}', if: 'when it is unmapped'}
   seen: 'failed to unmarshall stashed JSON image metadata from path (/var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount/image-meta.json): unexpected end of JSON input'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/rbd_util.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - id: csi-fatal-error-concurrent-map-writes
   says: 'fatal error: concurrent map writes'
   in: [csi-resizer]
   means: 'csi-resizer before 2.1.0 ends itself when several volumes cannot be enlarged at the same time'
   cure: It starts again by itself. Repair what keeps the claims from growing. Rook 1.20 brings csi-resizer 2.1.0, which no longer ends.
   seen: 'fatal error: concurrent map writes'
-  source: https://github.com/kubernetes-csi/external-resizer/blob/master/CHANGELOG/CHANGELOG-2.1.md
+  source: https://github.com/kubernetes-csi/external-resizer/blob/v2.2.1/CHANGELOG/CHANGELOG-2.1.md
 - id: csi-found-csi-plugin-not-support-node-expansion
   says: 'found CSI plugin {plugin} to not support node expansion'
   weak: true
@@ -91,7 +91,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'for the pod that uses the volume'}
   seen: 'rpc error: code = Internal desc = Failed as missing stash (internal open /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount/image-meta.json: no such file or directory)'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/errors.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/errors.go
 - id: csi-new-size-results-too-many-block-group
   says: 'New size results in too many block group descriptors'
   lasts: true
@@ -108,7 +108,7 @@ messages:
   - {changes: 'kubectl patch storageclass {storageclass} --type merge -p ''{"allowVolumeExpansion":true}'''}
   - {changes: 'kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"resources":{"requests":{"storage":"<size>"}}}}''', if: 'then'}
   seen: 'persistentvolumeclaims "data-0" is forbidden: only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
-  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/storage/persistentvolume/resize/admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/storage/persistentvolume/resize/admission.go
 - id: csi-panic-runtime-error-rbd-volume-made
   says: 'desc = panic runtime error'
   if: ['Object spec.csi.volumeAttributes.staticVolume = true']
@@ -126,7 +126,7 @@ messages:
   means: 'the volume has the file system {fs}, and only ext3, ext4, xfs and btrfs can grow'
   cure: 'The data is whole and the volume works on with its old size. For more space copy the files into a new claim with ext4 or xfs.'
   seen: 'ResizeFS.Resize - resize of format ext2 is not supported for device /dev/rbd0 mounted at /var/lib/kubelet/x'
-  source: https://github.com/kubernetes/mount-utils/blob/release-1.36/resizefs_linux.go
+  source: https://github.com/kubernetes/mount-utils/blob/v0.37.3/resizefs_linux.go
 - id: csi-resize-volume-provided-secret-empty
   says: 'resize volume{...}provided secret is empty'
   means: the volume names no secret for expanding, since its StorageClass had none when the volume was made
@@ -156,7 +156,7 @@ messages:
   run:
   - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"csi":{"controllerExpandSecretRef":{"name":"<secret>","namespace":"{ns}"}}}}''', if: 'if the volume names no secret'}
   seen: 'resize volume "pvc-1" by resizer "rook-ceph.rbd.csi.ceph.com" failed …'
-  source: https://github.com/kubernetes-csi/external-resizer/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-resizer/blob/v2.2.1/pkg/controller/controller.go
 - id: csi-resize2fs-permission-denied-resize-filesystem
   says: 'resize2fs: Permission denied to resize filesystem'
   lasts: true
@@ -203,7 +203,7 @@ messages:
   run:
   - {changes: 'kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"volumeAttributesClassName":null}}''', if: 'if the claim needs no such class'}
   seen: 'VAC "gold" does not exist.'
-  source: 'https://github.com/kubernetes-csi/external-resizer/blob/master/pkg/modifycontroller/modify_volume.go'
+  source: 'https://github.com/kubernetes-csi/external-resizer/blob/v2.2.1/pkg/modifycontroller/modify_volume.go'
 - id: csi-waiting-external-controller
   says: 'waiting for an external controller to'
   weak: true
@@ -213,7 +213,7 @@ messages:
   - 'Pods {operator_ns} app={operator_ns}.rbd.csi.ceph.com-ctrlplugin'
   - 'Pods {operator_ns} app=csi-rbdplugin-provisioner'
   seen: 'waiting for an external controller to expand this PVC'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/volume/expand/expand_controller.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/expand/expand_controller.go
 - id: csi-waiting-user-re-start-pod-finish-file
   says: 'Waiting for user to (re-)start a pod to finish file system resize'
   weak: true
@@ -223,4 +223,4 @@ messages:
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'if a pod uses the claim and nothing changes for minutes'}
   seen: 'Waiting for user to (re-)start a pod to finish file system resize of volume on node.'
-  source: https://github.com/kubernetes-csi/external-resizer/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-resizer/blob/v2.2.1/pkg/controller/controller.go

@@ -8,14 +8,14 @@ failures:
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   seen: 'Connection failed: rpc error: code = Unknown desc = failed to review token tokenreviews is forbidden. Retrying attempt 2/3.'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/csiaddonsnode_controller.go
 - id: csi-addons-connection-unauthenticated
   step: addons-connection
   says: [Unauthenticated]
   means: 'the sidecar refuses the controller''s token'
   cure: use one release for controller and sidecars, with authentication on both sides or on none
   seen: 'Connection failed: rpc error: code = Unauthenticated desc = invalid token. Retrying attempt 1/3.'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/csiaddonsnode_controller.go
 - id: csi-addons-connection-authentication-handshake-failed
   step: addons-connection
   says: ['authentication handshake failed']
@@ -29,14 +29,14 @@ failures:
   means: 'nothing listens on the sidecar''s port'
   cure: bring container csi-addons of that pod to run; if it runs, let it listen on the port that the CSIAddonsNode names
   seen: 'Failed to establish connection with sidecar: dial tcp 10.0.0.3:9070: connect: connection refused'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/csiaddonsnode_controller.go
 - id: csi-addons-connection-deadline-exceeded
   step: addons-connection
   says: ['deadline exceeded', 'i/o timeout']
   means: its packets do not arrive
   cure: 'let the NetworkPolicies and firewalls admit the controller to the sidecar''s port'
   seen: 'Failed to establish connection with sidecar: context deadline exceeded'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/csiaddonsnode_controller.go
 - id: csi-addons-connection-failed-resolve-endpoint
   step: addons-connection
   says: ['failed to resolve endpoint']
@@ -45,7 +45,7 @@ failures:
   run:
   - {changes: 'kubectl -n {operator_ns} delete csiaddonsnode <name>', if: 'for the one whose pod is gone'}
   seen: 'failed to resolve endpoint "pod://csi-rbdplugin-x7k2p.rook-ceph:9070"'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/csiaddons/csiaddonsnode_controller.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/csiaddonsnode_controller.go
 - id: csi-volume-call-not-registered
   step: volume-call
   says: ['not found in the list of registered CSI drivers', 'does not contain driver']
@@ -72,7 +72,7 @@ failures:
   cure: 'recreate the StorageClass with the names and the namespace of Secrets that exist; Rook''s own (rook-csi-*) are written again by a restart of the operator, or by the import of an external cluster'
   lacks: [Keys]
   seen: 'failed to provision volume with StorageClass "ceph-block": error getting secret rook-csi-rbd-provisioner in namespace rook-ceph: secrets "rook-csi-rbd-provisioner" not found'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-volume-call-configuration
   step: volume-call
   says: ['missing configuration for cluster ID', 'empty monitor list for cluster ID', 'failed to fetch monitor list using clusterID', 'error fetching configuration for cluster ID']
@@ -90,7 +90,7 @@ failures:
   cure: give encryptionKMSID of the StorageClass an entry in rook-ceph-csi-kms-config; if it has one, correct the address or renew the token there, and unseal the service
   lacks: [Key]
   seen: 'invalid encryption kms configuration: failed to get Secret default/storage-encryption-secret: secrets "storage-encryption-secret" not found'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/secretskms.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/secretskms.go
 - id: csi-volume-call-denied
   step: volume-call
   says: ['rados: ret=-13', 'rados: ret=-1,', 'mount error 13 ']
@@ -135,7 +135,7 @@ failures:
   cure: raise the quota of the pool if it has reached one; otherwise add OSDs or free space
   lacks: [PoolSpace]
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-28, No space left on device'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: csi-volume-call-in-use
   step: volume-call
   says: ['is still being used']

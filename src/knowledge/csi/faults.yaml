@@ -7,7 +7,7 @@ faults:
   cure: 'Upgrade Rook to 1.20, and set spec.attachRequired of the Driver for CephFS to false. Rook 1.19 and earlier take such a change of the Driver back; there only ROOK_USE_CSI_OPERATOR "false" in the ConfigMap rook-ceph-operator-config makes the setting work.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'until the upgrade (all CSI pods are replaced)'}
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
 - id: csi-rbd-fs-group-policy-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_RBD_FSGROUPPOLICY != File', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin metadata.name', 'CSIDriver/{operator_ns}.rbd.csi.ceph.com spec.fsGroupPolicy = File']
@@ -16,7 +16,7 @@ faults:
   cure: 'Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for RBD. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly.'
   run:
   - {changes: 'kubectl -n <namespace> patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}''', if: 'until the upgrade, for each workload that starts slowly'}
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
 - id: csi-cephfs-fs-group-policy-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_FSGROUPPOLICY != File', 'DaemonSet/{operator_ns}.cephfs.csi.ceph.com-nodeplugin metadata.name', 'CSIDriver/{operator_ns}.cephfs.csi.ceph.com spec.fsGroupPolicy = File']
@@ -25,7 +25,7 @@ faults:
   cure: 'Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for CephFS. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly.'
   run:
   - {changes: 'kubectl -n <namespace> patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}''', if: 'until the upgrade, for each workload that starts slowly'}
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
 - id: csi-cross-namespace-source-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CROSS_NAMESPACE_VOLUME_DATA_SOURCE = true', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin metadata.name']
@@ -34,7 +34,7 @@ faults:
   cure: 'Upgrade Rook to 1.20, and give the provisioner --feature-gates=CrossNamespaceVolumeDataSource=true with spec.controllerPlugin.containerExtraArgs of the Drivers. Until then make the copy in the namespace of its source, or set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'until the upgrade (all CSI pods are replaced)'}
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
 - id: csi-rbd-plugin-tolerations-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_RBD_PLUGIN_TOLERATIONS', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin metadata.name', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin no spec.template.spec.tolerations']
@@ -43,7 +43,7 @@ faults:
   cure: 'Put the tolerations into CSI_PLUGIN_TOLERATIONS of the ConfigMap rook-ceph-operator-config, which counts for all drivers. From Rook 1.20 on set spec.nodePlugin.tolerations of the Driver.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
 - id: csi-cephfs-plugin-tolerations-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_PLUGIN_TOLERATIONS', 'DaemonSet/{operator_ns}.cephfs.csi.ceph.com-nodeplugin metadata.name', 'DaemonSet/{operator_ns}.cephfs.csi.ceph.com-nodeplugin no spec.template.spec.tolerations']
@@ -52,7 +52,7 @@ faults:
   cure: 'Put the tolerations into CSI_PLUGIN_TOLERATIONS of the ConfigMap rook-ceph-operator-config, which counts for all drivers. From Rook 1.20 on set spec.nodePlugin.tolerations of the Driver.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/operator_driver.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
 - id: csi-node-affinity-ignored
   releases: 'rook >=1.16.0, rook <1.19.1'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_PLUGIN_NODE_AFFINITY', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin metadata.name', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin no spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution']

@@ -4,7 +4,7 @@ messages:
   means: 'a claim is still being made from a snapshot of group {group}, so the deletion of the group waits'
   cure: Wait until the new claim is Bound; the deletion then goes on by itself. If the claim hangs, repair what keeps it Pending, or delete it if nobody needs it.
   seen: 'Snapshot shop/data-1 belonging to VolumeGroupSnapshot shop/nightly is being used to restore a PVC'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/groupsnapshot_controller_helper.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/groupsnapshot_controller_helper.go
 - id: csi-cannot-find-default-group-snapshot-class
   says:
   - 'cannot find default group snapshot class'
@@ -17,14 +17,14 @@ messages:
   seen:
   - 'checkAndUpdateGroupSnapshotClass failed to setDefaultClass cannot find default group snapshot class'
   - 'failed to create group snapshot content with error failed to get input parameters to create group snapshot nightly: "failed to take group snapshot nightly without a group snapshot class"'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/groupsnapshot_controller_helper.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/groupsnapshot_controller_helper.go
 - id: csi-cannot-snapshot-non-csi-volume
   says: 'cannot snapshot a non-CSI volume'
   lasts: true
   means: 'a claim that the VolumeGroupSnapshot selects has a volume that no CSI driver serves, such as a local disk'
   cure: 'Make the VolumeGroupSnapshot again with labels in spec.source.selector that only claims of one Ceph driver have.'
   seen: 'Cannot snapshot a non-CSI volume: local-1'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/groupsnapshot_controller_helper.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/groupsnapshot_controller_helper.go
 - id: csi-conversion-webhook-groupsnapshot-storage-kind-failed
   says: 'conversion webhook for groupsnapshot.storage.k8s.io/{version}, Kind={kind} failed'
   lasts: true
@@ -48,7 +48,7 @@ messages:
   means: 'snapshot {snapshot} was taken together with others as group {group}, and such snapshots go only together'
   cure: 'Keep it, or delete the VolumeGroupSnapshot once no snapshot of the group is needed any more; that deletes all of them.'
   seen: 'deletion of the individual volume snapshot shop/snap-1 is not allowed as it belongs to group snapshot shop/group. Deleting the group snapshot will trigger the deletion of all the individual volume snapshots that are part of the group.'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-find-required-volume-group-snapshot-provided-secret
   says: 'failed to find required volume {...}for volume group snapshot {...}provided secret is empty'
   lasts: true
@@ -66,7 +66,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} label pvc <claim> <label>=<value>', if: 'for each claim that belongs to the group'}
   seen: 'failed to create group snapshot content with error label selector app=shop for group snapshot not applied to any PVC'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/groupsnapshot_controller_helper.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/groupsnapshot_controller_helper.go
 - id: csi-missing-empty-clusterid
   says: 'desc = missing or empty clusterID'
   lasts: true
@@ -76,7 +76,7 @@ messages:
   - {reads: 'kubectl get volumegroupsnapshotclass <class> -o yaml > groupsnapshotclass.yaml', if: 'for the class of the group snapshot'}
   - {changes: 'kubectl replace --force -f groupsnapshotclass.yaml', if: 'with clusterID set to {ns} in the parameters'}
   seen: 'rpc error: code = InvalidArgument desc = missing or empty clusterID'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/groupcontrollerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/groupcontrollerserver.go
 - id: csi-missing-empty-fsname
   says: 'missing or empty fsName'
   lasts: true
@@ -86,7 +86,7 @@ messages:
   - {reads: 'kubectl get volumegroupsnapshotclass <class> -o yaml > groupsnapshotclass.yaml', if: 'for the class of the group snapshot'}
   - {changes: 'kubectl replace --force -f groupsnapshotclass.yaml', if: 'with fsName in the parameters'}
   seen: 'rpc error: code = InvalidArgument desc = missing or empty fsName'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/groupcontrollerserver.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/groupcontrollerserver.go'
 - id: csi-multiple-pvs-found-volumehandle
   says: 'multiple PVs found for for volumeHandle:[{handle}]'
   lasts: true
@@ -95,7 +95,7 @@ messages:
   run:
   - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'for each PersistentVolume of {handle} that is to go, first'}
   seen: 'findPersistentVolumeByCSIDriverHandle: multiple PVs found for for volumeHandle:[0001-0009-rook-ceph-1] and CSI driver:[rook-ceph.rbd.csi.ceph.com]'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/groupsnapshot_controller_helper.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/groupsnapshot_controller_helper.go
 - id: csi-parameters-immutable-once-set
   says: 'parameters are immutable once set'
   lasts: true
@@ -105,14 +105,14 @@ messages:
   - {reads: 'kubectl get volumegroupsnapshotclass <class> -o yaml > groupsnapshotclass.yaml', if: 'for the class in the message'}
   - {changes: 'kubectl replace --force -f groupsnapshotclass.yaml', if: 'with the new parameters in the file'}
   seen: 'The VolumeGroupSnapshotClass "csi-cephfsplugin-groupsnapclass" is invalid: parameters: Invalid value: "object": parameters are immutable once set'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/client/apis/volumegroupsnapshot/v1/types.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/client/apis/volumegroupsnapshot/v1/types.go
 - id: csi-quiesce-operation-expired-state
   says: 'quiesce operation is in EXPIRED state'
   lasts: true
   means: 'CephFS held the writes to these volumes, but taking their snapshots took longer than the 3 minutes it waits, so the group snapshot would not be consistent'
   cure: 'Delete the VolumeGroupSnapshot and make it again, when the MDS has less to do or for fewer claims at once. The volumes themselves go on as before.'
   seen: 'rpc error: code = Internal desc = quiesce operation is in EXPIRED state'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/cephfs/groupcontrollerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/groupcontrollerserver.go
 - id: csi-quiesce-operation-progress
   says: 'desc = Quiesce operation is in progress'
   means: 'CephFS still halts writing for another group snapshot of these volumes'
@@ -120,14 +120,14 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs quiesce {filesystem} --query', if: 'if it never ends'}
   seen: 'Failed to create group snapshot content: rpc error: code = Internal desc = Quiesce operation is in progress'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/groupcontrollerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/groupcontrollerserver.go
 - id: csi-quiesce-operation-timedout-state
   says: 'quiesce operation is in TIMEDOUT state'
   lasts: true
   means: 'CephFS could not hold all writes to these volumes within 3 minutes, since a client or the MDS is too slow to flush, so no group snapshot is taken'
   cure: 'Look for slow or silent clients in "ceph health detail", and wait until heavy writing is over. Then delete the VolumeGroupSnapshot and make it again; the volumes themselves go on as before.'
   seen: 'rpc error: code = Internal desc = quiesce operation is in TIMEDOUT state'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/cephfs/groupcontrollerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/groupcontrollerserver.go
 - id: csi-unexpected-conversion-version-groupsnapshot-storage
   says: 'unexpected conversion version from "groupsnapshot.storage.k8s.io/'
   lasts: true
@@ -142,7 +142,7 @@ messages:
   means: 'the group has a volume of driver {driver}, but its VolumeGroupSnapshotClass is for driver {other}'
   cure: 'Put only volumes of one driver into a group, and name the VolumeGroupSnapshotClass of that driver.'
   seen: 'Volume CSI driver (rook-ceph.rbd.csi.ceph.com) mismatch with VolumeGroupSnapshotClass (rook-ceph.cephfs.csi.ceph.com) shop/group: pvc-1'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/groupsnapshot_controller_helper.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/groupsnapshot_controller_helper.go
 - id: csi-volumegroupsnapshot-crds-not-found-disabling-feature
   says: 'VolumeGroupSnapshot CRDs were not found; disabling the VolumeGroupSnapshot feature'
   weak: true
@@ -153,14 +153,14 @@ messages:
   - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'then'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then'}
   seen: 'VolumeGroupSnapshot CRDs were not found; disabling the VolumeGroupSnapshot feature for this run. Install the VolumeGroupSnapshot CRDs to use this feature: context deadline exceeded'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/cmd/csi-snapshotter/main.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/cmd/csi-snapshotter/main.go
 - id: csi-volumegroupsnapshotcontent-missing
   says: 'VolumeGroupSnapshotContent is missing'
   lasts: true
   means: 'the VolumeGroupSnapshotContent of this group snapshot was deleted'
   cure: 'Do not delete the VolumeGroupSnapshot yet: its single snapshots go with it. Claims can still be restored from those. Take a new group snapshot first.'
   seen: 'VolumeGroupSnapshotContent is missing'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/groupsnapshot_controller_helper.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/groupsnapshot_controller_helper.go
 - id: csi-volumegroupsnapshotcontents-groupsnapshot-storage
   says: '"volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io" is invalid: {...}spec.conversion.strategy: Required value'
   lasts: true

@@ -5,7 +5,7 @@ messages:
   means: 'the key in the key store does not open this encrypted volume, mostly since an earlier change of its key broke off'
   cure: 'While a pod still has the volume mounted, copy its data into a new claim: once released, it cannot be opened with this key. Then look in the key store for an earlier version of the key, and keep the volume until the data is safe.'
   seen: 'failed to add curr key to luksSlot1: an error (exit status 2) occurred while running cryptsetup args: [--verbose]: exit status 2'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/encryption.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/encryption.go
 - id: csi-ceph-csi-cephfs-cannot-get-resource-configmaps
   says: 'ceph-csi-cephfs-{account}" cannot get resource "configmaps"'
   if: ['CephCluster no spec']
@@ -37,7 +37,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'for a setting'}
   - {changes: 'kubectl -n {operator_ns} patch secret <name> --type merge -p ''{"stringData":{"{option}":"<value>"}}''', if: 'for a login, in the secret that the entry names'}
   seen: 'invalid encryption kms configuration: configuration option not set: vaultAddress'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault.go
 - id: csi-configuration-option-not-set-client-cert
   says: 'configuration option not set: CLIENT_CERT'
   lasts: true
@@ -46,7 +46,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} edit secret <name>', if: 'to add CLIENT_CERT or CLIENT_KEY'}
   seen: 'invalid encryption kms configuration: configuration option not set: CLIENT_CERT'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kmip.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kmip.go
 - id: csi-configuration-option-not-valid-expected-float64
   says: 'configuration option not valid: expected float64 for "{option}"'
   lasts: true
@@ -55,7 +55,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'configuration option not valid: expected float64 for "READ_TIMEOUT", but got string'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms_util.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms_util.go
 - id: csi-configuration-option-not-valid-expected-string
   says: 'configuration option not valid: expected string for "{option}"'
   lasts: true
@@ -64,7 +64,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'configuration option not valid: expected string for "vaultCAVerify", but got bool'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault.go
 - id: csi-could-not-convert-contents
   says: 'could not convert contents of "{id}" to'
   lasts: true
@@ -73,7 +73,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'could not convert contents of "vault-test" to s config section'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - id: csi-could-not-find-kms-provider
   says: 'could not find KMS provider "{name}"'
   means: 'the key store configuration names a type {name} that ceph-csi does not know'
@@ -101,7 +101,7 @@ messages:
   run:
   - {changes: 'kubectl -n {where} create secret generic {secret} --from-literal=encryptionPassphrase=<passphrase>', if: 'for a passphrase, with the old one if volumes were made with it'}
   seen: 'invalid encryption kms configuration: failed to get Secret default/storage-encryption-secret: secrets "storage-encryption-secret" not found'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/secretskms.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/secretskms.go
 - id: csi-encryption-kms-configuration-lookup-no-such-host
   says: 'encryption kms configuration: {...}lookup {name} on {server}: no such host'
   if: ['ConfigMap/rook-ceph-csi-kms-config data']
@@ -118,7 +118,7 @@ messages:
   means: 'Amazon does not let the CSI pods take the role awsRoleARN, since its trust policy does not name their ServiceAccount or this cluster as identity provider'
   cure: 'Add the identity provider of this cluster and the ServiceAccounts of the CSI pods to the trust policy of the role in Amazon IAM. Waiting volumes are tried again by themselves.'
   seen: 'failed to assume role with web identity token: AccessDenied: Not authorized to perform sts:AssumeRoleWithWebIdentity'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/aws_sts_metadata.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/aws_sts_metadata.go
 - id: csi-failed-connecting-vault
   says: 'failed connecting to Vault'
   means: the key store Vault cannot be reached from the CSI pod
@@ -135,7 +135,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'invalid encryption kms configuration: failed to convert KMS configuration section: vault-test'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - id: csi-failed-decrypt-dek-cipher-message-authentication
   says: 'failed to decrypt DEK: cipher: message authentication failed'
   lasts: true
@@ -166,7 +166,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   - {changes: 'kubectl -n {operator_ns} edit secret <name>', if: 'if a certificate is wrong, for the Secret in KMIP_SECRET_NAME'}
   seen: 'failed to dial kmip connection endpoint: dial tcp 192.0.2.40:5696: connect: connection refused'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/kms/kmip.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kmip.go'
 - id: csi-failed-fetching-token
   says: 'failed fetching token from {tenant}/{secret}:'
   lasts: true
@@ -175,7 +175,7 @@ messages:
   run:
   - {changes: 'kubectl -n {tenant} create secret generic {secret} --from-literal=token=<vault token>', if: 'if the Secret does not exist'}
   seen: 'failed fetching token from default/ceph-csi-kms-token: secrets "ceph-csi-kms-token" not found'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/kms/vault_tokens.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault_tokens.go'
 - id: csi-failed-get-ca-certificate-secret-secrets
   says: 'failed to get CA certificate from secret {secret}: secrets'
   lasts: true
@@ -184,7 +184,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} create secret generic {secret} --from-file=cert=<pem file>', if: 'with the certificate authority of Vault'}
   seen: 'failed to initialize Vault certificates: failed to get CA certificate from secret vault-ca: secrets "vault-ca" not found'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault_tokens.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault_tokens.go
 - id: csi-failed-get-kms-provider-missing
   says: 'failed to get KMS provider, missing'
   lasts: true
@@ -193,7 +193,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'failed to get KMS provider, missingconfiguration option "encryptionKMSType" or "KMS_PROVIDER"'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - id: csi-failed-get-serviceaccount-serviceaccounts
   says: 'failed to get ServiceAccount {where}/{account}: serviceaccounts'
   lasts: true
@@ -202,7 +202,7 @@ messages:
   run:
   - {changes: 'kubectl -n {where} create serviceaccount {account}'}
   seen: 'failed setting up token for default/ceph-csi-vault-sa: failed to get ServiceAccount default/ceph-csi-vault-sa: serviceaccounts "ceph-csi-vault-sa" not found'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault_sa.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault_sa.go
 - id: csi-failed-parse-kms-configuration
   says: 'failed to parse KMS configuration:'
   lasts: true
@@ -212,7 +212,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-encryption-kms-config', if: 'instead, without Rook'}
   seen: 'invalid encryption kms configuration: failed to parse KMS configuration: invalid character ''}'' looking for beginning of object key string'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - id: csi-failed-parse-vaultcaverify
   says: 'failed to parse ''vaultCAVerify'''
   lasts: true
@@ -222,7 +222,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   - {changes: 'kubectl -n {claim_ns} edit configmap ceph-csi-kms-config', if: 'if the namespace of the claim has its own'}
   seen: 'failed to parse ''vaultCAVerify'': strconv.ParseBool: parsing "yes": invalid syntax'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault.go
 - id: csi-get-ca-certificate-secret-parse-certificates
   says: 'failed to get CA certificate from secret {secret}: failed to parse certificates'
   lasts: true
@@ -231,7 +231,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch secret {secret} -p "{\"data\":{\"cert\":\"$(base64 -w0 <pem file>)\"}}"', if: 'in the namespace of the claim if it has this secret, else in {operator_ns}'}
   seen: 'failed to initialize Vault certificates: failed to get CA certificate from secret vault-ca: failed to parse certificates'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault_tokens.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault_tokens.go
 - id: csi-get-client-certificate-key-secret-parse-certificates
   says: 'failed to get client certificate key from secret {secret}: failed to parse certificates'
   lasts: true
@@ -240,7 +240,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> -p "{\"data\":{\"key\":\"$(base64 -w0 <pem file>)\"}}"', if: 'for the secret in vaultClientCertKeyFromSecret'}
   seen: 'failed to initialize Vault certificates: failed to get client certificate key from secret vault-ca: failed to parse certificates'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault_tokens.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault_tokens.go
 - id: csi-get-client-certificate-secret-parse-certificates
   says: 'failed to get client certificate from secret {secret}: failed to parse certificates'
   lasts: true
@@ -249,7 +249,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> -p "{\"data\":{\"cert\":\"$(base64 -w0 <pem file>)\"}}"', if: 'for the secret in vaultClientCertFromSecret'}
   seen: 'failed to initialize Vault certificates: failed to get client certificate from secret vault-ca: failed to parse certificates'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/vault_tokens.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault_tokens.go
 - id: csi-invalid-role-name
   says: 'invalid role name "{role}"'
   lasts: true
@@ -271,7 +271,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'if the passphrase comes from a secret, with the old one from a backup'}
   seen: 'file system encryption unlock in /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount image 0001-0009-rook-ceph-0000000000000002-1 failed: key authentication check failed'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/fscrypt/fscrypt.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/fscrypt/fscrypt.go
 - id: csi-kms-does-not-support-access-user-provided
   says: 'KMS does not support access to user provided secret'
   lasts: true
@@ -284,7 +284,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with block as encryptionType (RBD), or another encryptionKMSID (CephFS)'}
   seen: 'invalid encryption kms configuration: KMS does not support access to user provided secret'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/kms.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - id: csi-missing-encryption-passphrase-secrets
   says: 'missing encryption passphrase in secrets'
   means: the volume is encrypted with a passphrase from the CSI secret, and that secret has none
@@ -305,7 +305,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'to name a secret of your own under secretName'}
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'for that secret or that of the StorageClass, with the very passphrase of the volumes that exist'}
   seen: 'invalid encryption kms configuration: missing "encryptionPassphrase" in storageclass secret'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/kms/secretskms.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/secretskms.go
 - id: csi-missing-secret
   says: 'missing "{key}" in Secret {secret}'
   lasts: true
@@ -314,7 +314,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"{key}":"<passphrase>"}}''', if: 'with the very passphrase of the volumes that exist'}
   seen: 'failed to get passphrase: missing "encryptionPassphrase" in Secret default/storage-encryption-secret'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/kms/secretskms.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/secretskms.go'
 - id: csi-missing-vault-ca-secret
   says: 'missing vault CA in secret {secret}'
   lasts: true
@@ -324,7 +324,7 @@ messages:
   - {changes: 'kubectl -n <namespace> patch secret <name> -p "{\"data\":{\"{secret}\":\"$(base64 -w0 <pem file>)\"}}"', if: 'for the secret that the StorageClass names'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'or if vaultCAFromSecret is wrong'}
   seen: 'failed to initialize Vault certificates: missing vault CA in secret vault-ca'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/kms/vault.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault.go
 - id: csi-no-key-available-passphrase
   says: 'No key available with this passphrase'
   lasts: true
@@ -336,7 +336,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'if the passphrase comes from a secret, with the old one from a backup'}
   seen: 'failed to open device /dev/rbd0: No key available with this passphrase.'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/cryptsetup.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/cryptsetup.go
 - id: csi-pod-namespace-not-set-environment
   says: '"POD_NAMESPACE" is not set in the environment'
   means: 'encrypted volumes look for their keys in the namespace of the CSI driver, and the driver container does not know it'
@@ -344,7 +344,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for manifests of your own'}
   seen: 'failed to get KMS configuration: "POD_NAMESPACE" is not set in the environment'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/kms/kms.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - id: csi-request-vault-failed
   says: 'request to vault failed'
   means: the key store Vault refused or did not answer the request for the key of a volume
@@ -379,4 +379,4 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"data":{"{key}":null}}''', if: 'for the secret of the key store'}
   seen: 'failed to get secrets: unsupported option for KMS provider "azure-kv": PASSWORD'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/kms/azure_vault.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/azure_vault.go

@@ -9,7 +9,7 @@ messages:
   - {disrupts: 'systemctl restart multipathd && multipath -f <map>', on: '{node}', if: 'for a child of type mpath, when the blacklist is in /etc/multipath.conf'}
   - {disrupts: 'umount <mount point>', on: '{node}', if: 'for an old mount that no pod uses'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : mount failed: exit status 32 Output: mount: /var/lib/kubelet/plugins/kubernetes.io/csi/x/globalmount: /dev/sdd already mounted or mount point busy.'
-  source: https://github.com/kubernetes/mount-utils/blob/master/mount_linux.go
+  source: https://github.com/kubernetes/mount-utils/blob/v0.37.3/mount_linux.go
 - id: csi-blkid-error-dev-operation-not-permitted
   says: 'blkid: error: /dev/{device}: Operation not permitted'
   lasts: true
@@ -77,7 +77,7 @@ messages:
   - {changes: 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'when the module is loaded'}
   seen: 'mount error: ceph filesystem not supported by the system'
-  source: 'https://github.com/ceph/ceph/blob/main/src/mount/mount.ceph.c'
+  source: 'https://github.com/ceph/ceph/blob/v20.2.4/src/mount/mount.ceph.c'
 - id: csi-configured-mount-disk-but-current-format
   says: 'Configured to mount disk {device} as {one} but current format is {other},'
   lasts: true
@@ -89,7 +89,7 @@ messages:
   - {reads: 'kubectl get pv {pv} -o yaml > {pv}.yaml'}
   - {reads: 'kubectl -n {claim_ns} get pvc {claim} -o yaml > claim-{claim}.yaml'}
   seen: 'Configured to mount disk /dev/rbd0 as ext4 but current format is xfs, things might break'
-  source: https://github.com/kubernetes/mount-utils/blob/release-1.36/mount_linux.go
+  source: https://github.com/kubernetes/mount-utils/blob/v0.37.3/mount_linux.go
 - id: csi-conflicting-selinux-labels-volume
   says: 'conflicting SELinux labels of volume {volume}:'
   lasts: true
@@ -131,7 +131,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if the node plugin on {node} hangs'}
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : kubernetes.io/csi: mounter.SetUpAt failed to check for STAGE_UNSTAGE_VOLUME capability: rpc error: code = Unavailable desc = connection closed'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/csi_mounter.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_mounter.go
 - id: csi-failed-get-device-stagingtarget-path-rook-before-1-11
   says: 'failed to get device for stagingtarget path'
   releases: 'rook <1.11.0'
@@ -154,7 +154,7 @@ messages:
   run:
   - {changes: 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf', on: '{node}'}
   seen: 'failed to load ceph kernel module (1)'
-  source: https://github.com/ceph/ceph/blob/main/src/mount/mount.ceph.c
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mount/mount.ceph.c
 - id: csi-failed-remove-dir-directory-not-empty
   says: 'failed to remove dir [{path}]: remove {...}: directory not empty'
   lasts: true
@@ -164,7 +164,7 @@ messages:
   - {reads: 'findmnt -l | grep -F {path}', on: '{node}'}
   - {changes: 'mkdir <new folder> && find {path} -mindepth 1 -maxdepth 1 -exec mv -t <new folder> {} +', on: '{node}', if: 'only if that prints nothing'}
   seen: 'UnmountVolume.TearDown failed for volume "data" : kubernetes.io/csi: Unmounter.TearDownAt failed to clean mount dir [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount]: kubernetes.io/csi: failed to remove dir [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount]: remove /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: directory not empty'
-  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_mounter.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_mounter.go
 - id: csi-failed-structure-needs-cleaning
   says: 'failed: Structure needs cleaning'
   lasts: true
@@ -204,7 +204,7 @@ messages:
   - {reads: 'findmnt -l | grep -F {path}', on: '{node}'}
   - {changes: 'mkdir <new folder> && find {path} -mindepth 1 -maxdepth 1 -exec mv -t <new folder> {} +', on: '{node}', if: 'only if that prints nothing'}
   seen: 'orphaned pod "1d4bfc07" found, but failed to rmdir() volume at path /var/lib/kubelet/pods/1d4bfc07/volumes/kubernetes.io~csi/pvc-1: directory not empty'
-  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/kubelet/kubelet_volumes.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_volumes.go
 - id: csi-globalmount-does-not-exist-node
   says: 'globalmount does not exist on node'
   means: the CSI driver looks for volumes in another directory than the kubelet of this node
@@ -325,7 +325,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20'}
   seen: 'DaemonSet.apps "csi-rbdplugin" is invalid: spec.template.spec.containers[1].volumeMounts[12].mountPath: Invalid value: "/lib/modules": must be unique'
-  source: 'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go'
+  source: 'https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go'
 - id: csi-mountvolume-mountdevice-failed-operation-given
   says: 'MountVolume.MountDevice failed{...}an operation with the given Volume ID'
   if: ['CephCluster spec.network.provider = multus', 'Ceph no health.checks.PG_AVAILABILITY']
@@ -349,7 +349,7 @@ messages:
   - 'Pods {operator_ns} app={operator_ns}.rbd.csi.ceph.com-ctrlplugin'
   - 'Pods {operator_ns} app=csi-rbdplugin-provisioner'
   seen: 'MountVolume.WaitForAttach failed for volume "pvc-1" : volume 0001-0009-rook-ceph-1 is not attached for volume attachment csi-12ab'
-  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_attacher.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_attacher.go
 - id: csi-persistentvolume-marked-deletion
   says: 'PersistentVolume "{volume}" is marked for deletion'
   lasts: true
@@ -396,7 +396,7 @@ messages:
   cure: 'Nothing is lost. Stop the pods that mount the claim read-only, let a pod mount it writable until "kubectl get pvc" shows the new size, and start the others again.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} status.capacity.storage']
   seen: 'MountVolume.NodeExpandVolume failed for volume "pvc-1" requested read-only file system'
-  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/util/operationexecutor/operation_generator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/operationexecutor/operation_generator.go
 - id: csi-running-mount-args-ceph-v2
   says: 'running mount args: [-t ceph v2:'
   lasts: true
@@ -439,7 +439,7 @@ messages:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if the node can pull its images again'}
   - {reads: 'df -h /var/lib/kubelet', on: '{node}'}
   seen: 'failed to stash JSON image metadata for image (replicapool/csi-vol-1) at path (/var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount/image-meta.json): open image-meta.json: no space left on device'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/rbd_util.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - id: csi-stash-json-image-metadata-path-read-only
   says: 'failed to stash JSON image metadata for image ({image}) at path ({path}): {...}read-only file system'
   lasts: true
@@ -449,7 +449,7 @@ messages:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'before the disk is checked or replaced'}
   - {reads: 'dmesg -T | grep -i -e error -e remount', on: '{node}'}
   seen: 'failed to stash JSON image metadata for image (replicapool/csi-vol-1) at path (/var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount/image-meta.json): open image-meta.json: read-only file system'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/rbd_util.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - id: csi-still-attached-node
   says: 'is still attached to node'
   means: the volume cannot be deleted while a node still has it attached
@@ -458,7 +458,7 @@ messages:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod that uses it'}
   - {disrupts: 'kubectl delete volumeattachment <name>', if: 'if that node is gone for good and writes no more'}
   seen: 'persistentvolume pvc-1 is still attached to node worker-1'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-still-mounted-other-references
   says: 'is still mounted by other references ['
   lasts: true
@@ -478,7 +478,7 @@ messages:
   - {disrupts: 'kubectl cordon {node} && kubectl -n {claim_ns} delete pod <pod>', if: 'to move the pod to another node'}
   - {reads: 'dmesg -T | tail -30', on: '{node}'}
   seen: 'volume condition abnormal: timestamp read from file does not match what was written'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/health-checker/filechecker.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/health-checker/filechecker.go
 - id: csi-umount-target-busy
   says: 'umount: {path}: target is busy'
   means: 'a process on the node still has a file of this volume open, so the volume cannot be taken off and its pod does not end'
@@ -486,7 +486,7 @@ messages:
   run:
   - {reads: 'fuser -vm {path}', on: '{node}'}
   seen: 'umount: /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/0a1b/globalmount/0001-0009-rook-ceph: target is busy.'
-  source: https://github.com/kubernetes/mount-utils/blob/master/mount_linux.go
+  source: https://github.com/kubernetes/mount-utils/blob/v0.37.3/mount_linux.go
 - id: csi-unknown-filesystem-type
   says: 'unknown filesystem type ''{type}'''
   lasts: true
@@ -525,21 +525,21 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to put a claim in its place'}
   seen: 'MountVolume.SetUp failed for volume "data" : volume mode "Ephemeral" not supported by driver rook-ceph.rbd.csi.ceph.com (only supports ["Persistent"])'
-  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_mounter.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_mounter.go
 - id: csi-volume-not-safe-detach-but-maxwaitforunmountduration
   says: 'volume is not safe to detach, but maxWaitForUnmountDuration'
   weak: true
   means: 'the node did not unmount the volume within six minutes, mostly because it is down, and Kubernetes then took it away by force'
   cure: 'Make sure that the old node is really off, or reboot it before it takes pods again: two nodes that write to one RBD image destroy its file system.'
   seen: 'attacherDetacher.DetachVolume started for volume "pvc-1" on node "10.0.0.2" This volume is not safe to detach, but maxWaitForUnmountDuration 6m0s expired, force detaching'
-  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/controller/volume/attachdetach/reconciler/reconciler.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/attachdetach/reconciler/reconciler.go
 - id: csi-volume-still-use-node-according-status
   says: 'volume is still in use by node, according to Node status'
   weak: true
   means: 'the node that had the volume last still lists it as in use: its pod has not ended there, or the unmount fails'
   cure: A moment is normal. If it lasts, end the pods of that node that hang in Terminating, and bring its node plugin to run.
   seen: 'DetachVolume failed for volume "pvc-1" (UniqueName: "kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com^0001") on node "node-1" : volume is still in use by node, according to Node status'
-  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/util/operationexecutor/operation_generator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/operationexecutor/operation_generator.go
 - id: csi-volumemounts-name-not-found
   says: 'volumeMounts[{number}].name: Not found: "{volume}"'
   lasts: true

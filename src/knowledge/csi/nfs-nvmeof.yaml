@@ -41,7 +41,7 @@ messages:
   - {changes: 'kubectl edit clusterrole ceph-csi-cephfs-ctrlplugin-cr', if: 'for CephFS, to add watch for volumesnapshots'}
   - {changes: 'kubectl edit clusterrole ceph-csi-nfs-ctrlplugin-cr', if: 'for NFS'}
   seen: 'Failed to watch *v1.VolumeSnapshot: volumesnapshots.snapshot.storage.k8s.io is forbidden: User "system:serviceaccount:rook-ceph:ceph-csi-cephfs-ctrlplugin-sa" cannot watch resource "volumesnapshots" in API group "snapshot.storage.k8s.io" at the cluster scope'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/config/csi-rbac/cephfs_ctrlplugin_cluster_role.yaml
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/config/csi-rbac/cephfs_ctrlplugin_cluster_role.yaml
 - id: csi-error-connecting-csi-driver-context-deadline
   says: '"Error connecting to CSI driver" err="context deadline exceeded"'
   weak: true
@@ -181,7 +181,7 @@ messages:
   means: 'the name of a Driver resource must end in rbd.csi.ceph.com, cephfs.csi.ceph.com, nfs.csi.ceph.com or nvmeof.csi.ceph.com'
   cure: 'Make the Driver under such a name, for example rook-ceph.rbd.csi.ceph.com, and name it as provisioner in the StorageClasses.'
   seen: 'The Driver "rbd-driver" is invalid: <nil>: Invalid value: "object": .metadata.name must match: ''[<prefix>.](rbd|cephfs|nfs|nvmeof).csi.ceph.com'''
-  source: 'https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go'
+  source: 'https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go'
 - id: csi-must-specify-either-listeners-xor-networkmask
   says: 'must specify either ''listeners'' xor ''networkMask'''
   lasts: true
@@ -202,7 +202,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the name of the CephNFS in nfsCluster'}
   seen: 'exporting "0001-0009-rook-ceph-0000000000000001-1" on NFS-cluster "" failed: rados: ret=-22, Invalid argument'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/nfs/controller/volume.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/nfs/controller/volume.go
 - id: csi-nfs-failed-mount
   says: 'nfs: failed to mount'
   means: the node cannot mount the NFS export

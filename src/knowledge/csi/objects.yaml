@@ -9,7 +9,7 @@ objects:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/ceph-csi-controller-manager'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if it stays away'}
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/clientprofile_controller.go
 - id: csi-object-configmap-rook-ceph-csi-config
   object: ConfigMap rook-ceph-csi-config
   made_by: rook-ceph-operator, up to Rook 1.19
@@ -79,7 +79,7 @@ objects:
   cure: 'Restart rook-ceph-operator, which writes it again. For an external cluster run the import script again. With spec.csi.skipUserCreation: true you must create it yourself.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external or has skipUserCreation'}
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/csi/secrets.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/secrets.go
 - id: csi-object-secret-rook-csi-rbd-node
   object: Secret rook-csi-rbd-node
   made_by: rook-ceph-operator, when the monitors have quorum; for an external cluster the import script
@@ -87,7 +87,7 @@ objects:
   cure: 'Restart rook-ceph-operator, which writes it again. For an external cluster run the import script again. With spec.csi.skipUserCreation: true you must create it yourself.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external or has skipUserCreation'}
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/csi/secrets.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/secrets.go
 - id: csi-object-secret-rook-csi-cephfs-provisioner
   object: Secret rook-csi-cephfs-provisioner
   made_by: rook-ceph-operator, when the monitors have quorum; for an external cluster the import script
@@ -95,7 +95,7 @@ objects:
   cure: 'Restart rook-ceph-operator, which writes it again. For an external cluster run the import script again. With spec.csi.skipUserCreation: true you must create it yourself.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external or has skipUserCreation'}
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/csi/secrets.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/secrets.go
 - id: csi-object-secret-rook-csi-cephfs-node
   object: Secret rook-csi-cephfs-node
   made_by: rook-ceph-operator, when the monitors have quorum; for an external cluster the import script
@@ -103,7 +103,7 @@ objects:
   cure: 'Restart rook-ceph-operator, which writes it again. For an external cluster run the import script again. With spec.csi.skipUserCreation: true you must create it yourself.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external or has skipUserCreation'}
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/csi/secrets.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/secrets.go
 
 # Accounts and rights
 - id: csi-object-serviceaccount-ctrlplugin-sa
@@ -114,7 +114,7 @@ objects:
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
-  source: https://github.com/rook/rook/blob/master/Documentation/Upgrade/rook-upgrade.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Upgrade/rook-upgrade.md
 - id: csi-object-serviceaccount-nodeplugin-sa
   object: 'ServiceAccount *-nodeplugin-sa'
   made_by: the Helm chart ceph-csi-drivers since Rook 1.20, or csi-operator.yaml
@@ -123,7 +123,7 @@ objects:
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
-  source: https://github.com/rook/rook/blob/master/Documentation/Upgrade/rook-upgrade.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Upgrade/rook-upgrade.md
 - id: csi-object-serviceaccount-ceph-csi-controller-manager
   object: ServiceAccount ceph-csi-controller-manager
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
@@ -250,7 +250,7 @@ objects:
   run:
   - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the release of the image csi-snapshotter'}
   - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'then'}
-  source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-csi-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-csi-common-issues.md
 - id: csi-object-customresourcedefinition-volumegroupsnapshot-groupsnapshot-storage-k8s-io
   object: 'CustomResourceDefinition volumegroupsnapshot*.groupsnapshot.storage.k8s.io'
   made_by: the Kubernetes distribution, or you from kubernetes-csi/external-snapshotter; Rook does not bring it
@@ -260,7 +260,7 @@ objects:
   - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the release of the image csi-snapshotter'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_VOLUME_GROUP_SNAPSHOT":"false"}}''', if: 'or without group snapshots, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"snapshotPolicy":"volumeSnapshot"}}''', if: 'the same from Rook 1.20'}
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-volume-group-snapshot.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-volume-group-snapshot.md
 - id: csi-object-customresourcedefinition-csiaddonsnodes-csiaddons-openshift-io
   object: CustomResourceDefinition csiaddonsnodes.csiaddons.openshift.io
   made_by: you, with the CSI-Addons controller
@@ -271,7 +271,7 @@ objects:
   - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/rbac.yaml -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/setup-controller.yaml', if: 'then, if there is no controller'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'or without CSI-Addons, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":false}}''', if: 'the same from Rook 1.20'}
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-drivers.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-drivers.md
 - id: csi-object-customresourcedefinition-networkfences-csiaddons-openshift-io
   object: CustomResourceDefinition networkfences.csiaddons.openshift.io
   made_by: you, with the CSI-Addons controller
@@ -280,7 +280,7 @@ objects:
   run:
   - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/crds.yaml', if: 'in the release of the containers csi-addons'}
   - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/rbac.yaml -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/setup-controller.yaml', if: 'then, if there is no controller'}
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-drivers.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-drivers.md
 - id: csi-object-customresourcedefinition-volumereplication-replication-storage-openshift-io
   object: 'CustomResourceDefinition volumereplication*.replication.storage.openshift.io'
   made_by: you, with the CSI-Addons controller
@@ -289,7 +289,7 @@ objects:
   run:
   - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/crds.yaml', if: 'in the release of the containers csi-addons'}
   - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/rbac.yaml -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/setup-controller.yaml', if: 'then, if there is no controller'}
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-drivers.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-drivers.md
 
 # Drivers and classes
 - id: csi-object-csidriver-rbd-csi-ceph-com
@@ -300,7 +300,7 @@ objects:
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_RBD":"true"}}''', if: 'up to Rook 1.19'}
   - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/driver_controller.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/driver_controller.go
 - id: csi-object-csidriver-cephfs-csi-ceph-com
   object: 'CSIDriver *.cephfs.csi.ceph.com'
   made_by: the ceph-csi-operator from the Driver of that name; rook-ceph-operator in the classic layout
@@ -309,7 +309,7 @@ objects:
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_CEPHFS":"true"}}''', if: 'up to Rook 1.19'}
   - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/driver_controller.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/driver_controller.go
 - id: csi-object-csidriver-nfs-csi-ceph-com
   object: 'CSIDriver *.nfs.csi.ceph.com'
   made_by: the ceph-csi-operator from the Driver of that name; rook-ceph-operator in the classic layout
@@ -318,7 +318,7 @@ objects:
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_NFS":"true"}}''', if: 'up to Rook 1.19'}
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi/nfs/driver.yaml', if: 'from Rook 1.20, in the namespace rook-ceph, without Helm'}
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Ceph-CSI/csi-configuration.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Ceph-CSI/csi-configuration.md
 - id: csi-object-csidriver-nvmeof-csi-ceph-com
   object: 'CSIDriver *.nvmeof.csi.ceph.com'
   made_by: the ceph-csi-operator from the Driver of that name

@@ -32,7 +32,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"log":{"rotation":{"periodicity":"daily"}}}}''', if: 'in a Driver'}
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"log":{"rotation":{"periodicity":"daily"}}}}}''', if: 'in the OperatorConfig'}
   seen: 'Driver.csi.ceph.io "rook-ceph.rbd.csi.ceph.com" is invalid: spec.log.rotation: Invalid value: "object": Either maxLogSize or periodicity must be set'
-  source: 'https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go'
+  source: 'https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go'
 - id: csi-enablemetadata-body-must-type-boolean-null
   says: 'enableMetadata in body must be of type boolean: "null"'
   means: 'the chart ceph-csi-drivers writes enableMetadata without a value, which the CSI operator refuses'
@@ -47,7 +47,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   - {changes: 'kubectl -n {operator_ns} patch clientprofiles.csi.ceph.io <name> --type merge -p ''{"spec":{"cephConnectionRef":{"name":"<connection>"}}}''', if: 'for a ClientProfile of your own'}
   seen: 'Failed loading CephConnection {"controller": "clientprofile"}'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/clientprofile_controller.go
 - id: csi-failed-parse-cluster-info-list-under
   says: 'Failed to parse cluster info list under'
   lasts: true
@@ -58,7 +58,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} delete configmap ceph-csi-config', if: 'when the copy is saved and entries of your own are in ClientProfiles'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment ceph-csi-controller-manager', if: 'then at once'}
   seen: 'Failed to parse cluster info list under "config.json" key {"controller": "clientprofile"}'
-  source: 'https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go'
+  source: 'https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/clientprofile_controller.go'
 - id: csi-failed-parse-owner-ref-annotation-csi-driver
   says: 'Failed to parse owner ref annotation on CSI Driver'
   lasts: true
@@ -75,7 +75,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"imageSet":null}}}''', if: 'to use the default images instead'}
   seen: 'Unable to load operator config specified image set config map'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/driver_controller.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/driver_controller.go
 - id: csi-invalid-driver-name
   says: 'invalid driver name {driver}'
   lasts: true
@@ -86,7 +86,7 @@ messages:
   - {changes: 'kubectl create -f driver.yaml', if: 'with a valid name in the file'}
   - {disrupts: 'kubectl -n {operator_ns} delete drivers.csi.ceph.io {driver}', if: 'then'}
   seen: 'invalid driver name rook-ceph.rdb.csi.ceph.com'
-  source: 'https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/driver_controller.go'
+  source: 'https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/driver_controller.go'
 - id: csi-missing-spec-ceph-connection-ref-name
   says: 'missing .spec.cephConnectionRef.name'
   means: 'the ClientProfile does not say which CephConnection it uses'
@@ -95,7 +95,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook made the ClientProfile'}
   - {changes: 'kubectl -n {operator_ns} patch clientprofiles.csi.ceph.io <name> --type merge -p ''{"spec":{"cephConnectionRef":{"name":"<connection>"}}}''', if: 'for one of your own'}
   seen: 'Invalid ClientProfile, missing .spec.cephConnectionRef.name'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/clientprofile_controller.go
 - id: csi-no-matches-kind-version-csi-ceph
   says: 'no matches for kind "{kind}" in version "csi.ceph.io/'
   means: the definitions (CRDs) of the CSI operator are missing or older than Rook expects
@@ -164,7 +164,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"log":{"rotation":{"maxLogSize":"500M"}}}}''', if: 'if it stands in a Driver'}
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"log":{"rotation":{"maxLogSize":"500M"}}}}}''', if: 'if it stands in the OperatorConfig'}
   seen: 'error: found error in /csi-logs/*.log , skipping /logrotate-config/csi:8 unknown unit ''i'''
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-watch-namespace-must-set
   says: 'WATCH_NAMESPACE must be set'
   means: 'the operator of the CSI drivers was not told which namespaces to watch'
@@ -172,7 +172,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/ceph-csi-controller-manager -c manager WATCH_NAMESPACE={operator_ns}', if: 'if the Driver resources lie in {operator_ns}, as those of Rook do'}
   seen: 'unable to get WatchNamespace error WATCH_NAMESPACE must be set'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/cmd/main.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/cmd/main.go
 - id: csi-yaml-parse-error-ceph-csi-drivers-templates
   says: 'YAML parse error on ceph-csi-drivers/templates/'
   releases: 'rook >=1.20'

@@ -27,7 +27,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'without {feature} in imageFeatures'}
   seen: 'rpc error: code = InvalidArgument desc = feature journaling requires rbd-nbd for mounter'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/rbd_util.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go'
 - id: csi-formatstagingtargetpath-failed-volid
   says: 'formatStagingTargetPath failed volID:'
   releases: 'ceph-csi >=3.7.0'
@@ -64,7 +64,7 @@ messages:
   means: 'the image was mapped, but {device} does not show up in /dev of the node plugin: the node is itself a container (kind, k3d, LXC), or the /dev of the host is not mounted in the pod'
   cure: 'Run the node on the host or as a virtual machine. For a test in kind or k3d mount a devtmpfs on /dev of the node container. On a real node it can happen once, as the device comes late, and goes by itself.'
   seen: 'rbd: mapping succeeded but /dev/rbd0 is not accessible, is host /dev mounted? rbd: map failed: (22) Invalid argument'
-  source: https://github.com/ceph/ceph/blob/main/src/krbd.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/krbd.cc
 - id: csi-possible-ms-mode-mismatch
   says: 'possible ms_mode mismatch'
   lasts: true
@@ -75,7 +75,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with ms_mode in mapOptions corrected'}
   seen: 'rpc error: code = Internal desc = rbd: map failed with error an error (exit status 22) and stderror rbd: failed to get mon address (possible ms_mode mismatch) occurred while running rbd args'
-  source: https://github.com/ceph/ceph/blob/main/src/krbd.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/krbd.cc
 - id: csi-rbd-map-2-no-such-file-directory
   says: 'rbd: map failed: (2) No such file or directory'
   means: the image or its pool does not exist for the user of the node plugin, or the kernel has no rbd module
@@ -194,7 +194,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the prefix for krbd in front of the options'}
   seen: 'rpc error: code = Internal desc = unknown mounter type: "read_from_replica=localize,crush_location=zone", please specify mounter type'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/rbd_attach.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_attach.go
 - id: csi-unsupported-krbd-feature
   says: 'unsupported krbd Feature'
   means: the kernel of the node lacks a feature that the StorageClass asks for in imageFeatures

@@ -91,7 +91,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore {pool}/<id>', if: 'if the image is listed there'}
   seen: 'rpc error: code = Internal desc = Failed as image not found (internal RBD image not found: rbd: ret=-2, No such file or directory)'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/rbd_util.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go'
 - id: csi-failed-load-rbd-kernel-module
   says: 'failed to load rbd kernel module ('
   lasts: true
@@ -108,7 +108,7 @@ messages:
   means: 'a request for a volume failed, and the half-made image could not be removed again, so it stays in Ceph without a PersistentVolume'
   cure: 'Cure the first error in this line, then look at the health of Ceph. Remove such an image later only if no PersistentVolume names it.'
   seen: 'created volume capacity 1073741824 less than requested capacity 2147483648. Cleanup of volume pvc-1 failed, volume is orphaned: rpc error: code = DeadlineExceeded desc = context deadline exceeded'
-  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
+  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go'
 - id: csi-flag-provided-but-not-defined-enablegrpcmetrics
   says: 'flag provided but not defined: -enablegrpcmetrics'
   releases: 'ceph-csi >=3.10.0'
@@ -152,7 +152,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore <pool>/<id>', if: 'if its image is listed there'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls <pool>', if: 'otherwise, to look for it under another name'}
   seen: 'rpc error: code = NotFound desc = 0001-0009-rook-ceph-0000000000000002-1 image does not exist'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - id: csi-image-not-found-rbd
   says: 'image not found: RBD image not found'
   lasts: true
@@ -207,7 +207,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT'}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.volumes'}
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/5.15.0-1060-kvm'
-  source: 'https://github.com/rook/rook/blob/master/Documentation/Getting-Started/Prerequisites/prerequisites.md'
+  source: 'https://github.com/rook/rook/blob/v1.20.6/Documentation/Getting-Started/Prerequisites/prerequisites.md'
 - id: csi-module-rbd-not-found-directory
   says: 'Module rbd not found in directory'
   means: the kernel of the node has no rbd module
@@ -339,7 +339,7 @@ messages:
   means: 'this old release of ceph-csi makes copies only of exactly the size of their source, which is {wanted} bytes'
   cure: 'Make the claim again with {wanted} bytes, and enlarge it when it is bound; or upgrade Rook to 1.8 or later, which makes larger copies.'
   seen: 'rpc error: code = InvalidArgument desc = size mismatches, requested volume size 2147483648 and source snapshot size 1073741824'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.4/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.4.0/internal/rbd/controllerserver.go
 - id: csi-unrecognized-feature-gate
   says: 'unrecognized feature gate: {gate}'
   in: [csi-, rook-ceph., ceph-csi]
@@ -353,7 +353,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":null,"ROOK_CSI_SNAPSHOTTER_IMAGE":null,"ROOK_CSI_RESIZER_IMAGE":null,"ROOK_CSI_ATTACHER_IMAGE":null}}''', if: 'up to Rook 1.19'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-csi-operator-image-set-configmap', if: 'from Rook 1.20'}
   seen: 'invalid argument "HonorPVReclaimPolicy=true" for "--feature-gates" flag: unrecognized feature gate: HonorPVReclaimPolicy'
-  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/cmd/csi-provisioner/csi-provisioner.go'
+  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/cmd/csi-provisioner/csi-provisioner.go'
 - id: csi-volume-deletion-rbd-ret-95-operation-not-supported
   says: 'volume deletion failed{...}rbd: ret=-95, Operation not supported'
   lasts: true
@@ -377,4 +377,4 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls {pool}', if: 'otherwise, to look for it under another name'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd rename {pool}/<present name> {pool}/<image>', if: 'if it was renamed'}
   seen: 'rpc error: code = NotFound desc = volume ID 0001-0009-rook-ceph-0000000000000002-1 not found'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go

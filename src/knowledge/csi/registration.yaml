@@ -8,7 +8,7 @@ messages:
   - {reads: 'kubectl get csidriver {driver} -o yaml > {driver}.yaml'}
   - {changes: 'kubectl delete csidriver {driver}', if: 'right before the upgrade is repeated'}
   seen: 'cannot patch "rbd.csi.ceph.com" with kind CSIDriver: CSIDriver.storage.k8s.io "rbd.csi.ceph.com" is invalid: spec.attachRequired: Invalid value: true: field is immutable'
-  source: 'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/storage/validation/validation.go'
+  source: 'https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/storage/validation/validation.go'
 - id: csi-csinode-does-not-contain-driver
   says: 'CSINode {node_name} does not contain driver {driver}'
   means: 'the node plugin of the driver has not registered on node {node_name}'
@@ -39,7 +39,7 @@ messages:
   run:
   - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} volume.kubernetes.io/selected-node-', if: 'if node {node_name} is gone for good'}
   seen: 'error generating accessibility requirements: CSINode for selected node "worker-1" not found'
-  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go'
+  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/topology.go'
 - id: csi-dial-unix-csi-provisioner-sock-connect
   says: 'dial unix /csi/csi-provisioner.sock: connect:'
   weak: true
@@ -54,7 +54,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_DRIVER_NAME_PREFIX":"<prefix>"}}''', if: 'on Rook 1.13 to 1.19, only if this installation has no volumes yet'}
   seen: 'RegisterPlugin error -- plugin registration failed with err: kubernetes.io/csi: RegisterPlugin for CSI driver "rbd.csi.ceph.com" failed. Another driver with the same name is already registered with a higher supported version: "1.0.0"'
-  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_plugin.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_plugin.go
 - id: csi-driver-name-csi-ceph-not-found-list
   says: 'driver name {prefix}.{family}.csi.ceph.com not found in the list of registered CSI drivers'
   means: the node plugin of this driver does not run on this node, mostly because of a taint that it does not tolerate, or it is not registered there
@@ -87,7 +87,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS and CSI_PLUGIN_NODE_AFFINITY'}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {driver}', if: 'from Rook 1.20, for nodePlugin'}
   seen: '0/3 nodes are available: 3 rook-ceph.rbd.csi.ceph.com CSI driver is not installed on the node.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/nodevolumelimits/csi.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodevolumelimits/csi.go
 - id: csi-error-invalid-driver-name
   says: '"error": "invalid driver name"'
   lasts: true
@@ -104,7 +104,7 @@ messages:
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node_name}', if: 'if the node is still there'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": failed to get selected CSINode worker-1: csinode.storage.k8s.io "worker-1" not found'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/topology.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/topology.go
 - id: csi-failed-pull-image-gcr-staging-sig-storage
   says: 'Failed to pull image "gcr.io/k8s-staging-sig-storage/{sidecar}:'
   lasts: true
@@ -183,7 +183,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'or without topology, from Rook 1.20'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'after topology was turned off'}
   seen: 'error generating accessibility requirements: no topology key found on CSINode worker-1'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/topology.go
 - id: csi-node-no-nodeid-annotation
   says: 'node "{node_name}" has no NodeID annotation'
   lasts: true
@@ -218,7 +218,7 @@ messages:
   - {changes: 'kubectl annotate node {node} csi.volume.kubernetes.io/nodeid-'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'then, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'error updating Node object with CSI driver node info: error updating node: timed out waiting for the condition; caused by: failed to parse node''s "csi.volume.kubernetes.io/nodeid" annotation value ("x") err=invalid character'
-  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/nodeinfomanager/nodeinfomanager.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/nodeinfomanager/nodeinfomanager.go
 - id: csi-rbd-csi-ceph-not-found-list-registered
   says: 'rbd.csi.ceph.com not found in the list of registered CSI drivers'
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_RBD = false']
@@ -283,7 +283,7 @@ messages:
   - 'Pods {operator_ns} app={operator_ns}.rbd.csi.ceph.com-nodeplugin'
   - 'Pods {operator_ns} app={operator_ns}.cephfs.csi.ceph.com-nodeplugin'
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix /var/lib/kubelet/plugins/rook-ceph.rbd.csi.ceph.com/csi.sock: connect: connection refused"'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-csi-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-csi-common-issues.md
 - id: csi-still-connecting-unix-csi
   says: 'Still connecting to unix:///csi/'
   weak: true
@@ -299,7 +299,7 @@ messages:
   - {changes: 'kubectl label node {node} --overwrite <label>=<value>', if: 'to put a label back'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'or to register with the new labels, unless rbd-nbd is in use'}
   seen: 'error generating accessibility requirements: topology labels from selected node map[topology.rook-ceph.rbd.csi.ceph.com/zone:a] does not match topology keys from CSINode [topology.rook-ceph.rbd.csi.ceph.com/rack]'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/topology.go
 - id: csi-volume-mode-ephemeral-not-supported-driver-no-csidriver
   says: 'volume mode "Ephemeral" not supported by driver {driver} (no CSIDriver object)'
   lasts: true
@@ -308,4 +308,4 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to put a claim in its place, or to correct the name'}
   seen: 'MountVolume.SetUp failed for volume "data" : volume mode "Ephemeral" not supported by driver rbd.csi.ceph.com (no CSIDriver object)'
-  source: https://github.com/kubernetes/kubernetes/blob/release-1.34/pkg/volume/csi/csi_mounter.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_mounter.go

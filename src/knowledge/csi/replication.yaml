@@ -7,7 +7,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> label pvc <claim> <label>-', if: 'to take the claim out of one of the groups'}
   seen: 'image "replicapool/csi-vol-1" is already part of volume group "csi-vol-group-1"'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/group.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/group.go'
 - id: csi-awaiting-initial-resync-due-split-brain
   says: 'awaiting initial resync due to split brain'
   means: both sites wrote to the volume, so this copy is being recreated from the other site
@@ -32,7 +32,7 @@ messages:
   means: 'the group that is mirrored still has a VolumeReplication, which must go first'
   cure: 'Delete the VolumeGroupReplication, which takes both away in the right order. If it is gone already, delete the VolumeReplication that the content names.'
   seen: 'cannot delete VolumeGroupReplicationContent resource, until dependent VolumeReplication instance is deleted'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/volumegroupreplicationcontent_controller.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/volumegroupreplicationcontent_controller.go
 - id: csi-cannot-map-image-not-primary
   says: 'cannot map image {image} it is not primary'
   means: the image is the secondary copy of a mirrored volume and must not be written here
@@ -47,7 +47,7 @@ messages:
   means: 'the claim is mirrored alone and as part of a group, and only one of the two may manage it'
   cure: 'Take the label of the group off the claim, if it shall be mirrored alone. If the group shall mirror it, delete the VolumeReplication of the claim: that ends its mirroring, and the copy on the other cluster is made anew.'
   seen: 'PVC (apps/data) can''t be owned by both VolumeReplication and VolumeGroupReplication'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/tree/main/internal/controller/replication.storage
+  source: https://github.com/csi-addons/kubernetes-csi-addons/tree/v0.14.0/internal/controller/replication.storage
 - id: csi-deletion-blocked-referencing
   says:
   - 'deletion blocked by referencing ClientProfileReplication CRs'
@@ -60,7 +60,7 @@ messages:
   - 'deletion blocked by referencing ClientProfileReplication CRs'
   - 'failed to reconcile ClientProfileReplication: cannot delete: ClientProfileReplication CRs still reference this profile: [dr]'
   source:
-  - https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
+  - https://github.com/ceph/ceph-csi-operator/blob/4d64273b2679a9944e51cf49f7b036fe90ba1fa2/internal/controller/clientprofile_controller.go
   - https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/clientprofile_controller.go
 - id: csi-different-than-volumegroupreplicationclass-driver
   says: 'is different than the VolumeGroupReplicationClass driver'
@@ -68,13 +68,13 @@ messages:
   means: 'the selector of the VolumeGroupReplication takes in claims of another CSI driver than its class is for'
   cure: 'Make the selector narrower, so that it fits only claims of the driver in provisioner of the VolumeGroupReplicationClass.'
   seen: 'driver (data) of PV for PVC rook-ceph.cephfs.csi.ceph.com is different than the VolumeGroupReplicationClass driver (rook-ceph.rbd.csi.ceph.com)'
-  source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/volumegroupreplication_controller.go'
+  source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/volumegroupreplication_controller.go'
 - id: csi-driver-does-not-support-volumegroup
   says: 'for driver "{driver}" does not support VolumeGroup'
   means: 'the claims shall be mirrored as a group, which the release of ceph-csi behind driver {driver} cannot do, or it has no container csi-addons with that ability'
   cure: 'Upgrade ceph-csi and CSI-Addons to releases that mirror groups (VolumeGroupReplication), or replicate each claim by its own VolumeReplication.'
   seen: 'leading CSIAddonsNode "node-1" for driver "rook-ceph.rbd.csi.ceph.com" does not support VolumeGroup'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/volumegroupreplicationcontent_controller.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/volumegroupreplicationcontent_controller.go
 - id: csi-driver-does-not-support-volumereplication
   says: 'for driver "{driver}" does not support VolumeReplication'
   lasts: true
@@ -83,7 +83,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n <namespace> delete volumereplication <name>', if: 'only if its claim is of CephFS'}
   seen: 'leading CSIAddonsNode "node-1" for driver "rook-ceph.cephfs.csi.ceph.com" does not support VolumeReplication'
-  source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/volumereplication_controller.go'
+  source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/volumereplication_controller.go'
 - id: csi-enable-mirroring-image-parent-not-enabled
   says: 'failed to enable mirroring on image "{image}": parent image "{parent}" is not enabled for mirroring'
   means: 'the volume was cloned from {parent}, which is not mirrored, and Ceph mirrors a clone only together with its parent'
@@ -91,7 +91,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {image}', if: 'if the source is not to be mirrored, and the pool has room for the copy'}
   seen: 'system is not in a state required for the operation''s execution: failed to enable mirroring on image "replicapool/csi-vol-2": parent image "replicapool/csi-vol-1" is not enabled for mirroring'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/mirror.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/mirror.go
 - id: csi-failed-disable-mirroring-error-rbd-ret-16
   says: 'failed to disable mirroring on "{image}" with error: rbd: ret=-16'
   lasts: true
@@ -100,7 +100,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd children {image}'}
   seen: 'rpc error: code = Internal desc = failed to disable image mirroring: failed to disable mirroring on "replicapool/csi-vol-1" with error: rbd: ret=-16, Device or resource busy'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: csi-failed-enable-mirroring-error-rbd-not-switched-pool
   says: 'failed to enable mirroring on "{pool}/{image}" with error: rbd: ret=-22'
   if: ['CephBlockPool/{pool} spec.replicated.size', 'CephBlockPool/{pool} no spec.mirroring.enabled']
@@ -110,7 +110,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}'''}
   seen: 'rpc error: code = Internal desc = failed to enable mirroring on "replicapool/csi-vol-1" with error: rbd: ret=-22, Invalid argument'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: csi-failed-enable-mirroring-error-rbd-pool-mirrors-all
   says: 'failed to enable mirroring on "{pool}/{image}" with error: rbd: ret=-22'
   if: ['CephBlockPool/{pool} spec.mirroring.mode = pool']
@@ -120,7 +120,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"mode":"image"}}}''', if: 'on both clusters, as new images are then no longer mirrored by themselves'}
   seen: 'rpc error: code = Internal desc = failed to enable mirroring on "replicapool/csi-vol-1" with error: rbd: ret=-22, Invalid argument'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: csi-failed-enable-mirroring-error-rbd-ret-22
   says: 'failed to enable mirroring on "{pool}/{image}" with error: rbd: ret=-22'
   lasts: true
@@ -132,7 +132,7 @@ messages:
   - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'if they are'}
   - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'then, with force as flattenMode in its parameters'}
   seen: 'rpc error: code = Internal desc = failed to enable mirroring on "replicapool/csi-vol-1" with error: rbd: ret=-22, Invalid argument'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: csi-failed-enable-mirroring-image-parent-trash
   says: 'failed to enable mirroring on image "{image}": parent is in trash'
   means: 'the volume was cloned from one that is deleted by now, and Ceph mirrors a clone only together with its parent'
@@ -140,7 +140,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {image}', if: 'if the pool has room for the data of the parent'}
   seen: 'system is not in a state required for the operation''s execution: failed to enable mirroring on image "replicapool/csi-vol-2": parent is in trash'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/mirror.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/mirror.go
 - id: csi-flattenmode-not-supported
   says: 'flattenMode"="{word}" is not supported'
   lasts: true
@@ -150,7 +150,7 @@ messages:
   - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
   - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'with force as flattenMode, or without it'}
   seen: 'rpc error: code = InvalidArgument desc = "flattenMode"="yes" is not supported'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/csi-addons/rbd/replication.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/replication.go
 - id: csi-force-resync-recover-volume
   says: 'Force resync to recover volume'
   lasts: true
@@ -159,14 +159,14 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
   seen: 'rpc error: code = FailedPrecondition desc = system is not in a state required for the operation''s execution: image is in "error" state, description (split-brain). Force resync to recover volume'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.9/internal/rbd/replication.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.9.0/internal/rbd/replication.go
 - id: csi-found-unknown-parameter-key-reserved-prefix
   says: 'found unknown parameter key "{key}" with reserved prefix'
   lasts: true
   means: 'a class of CSI-Addons has the parameter {key}, which the release that runs does not know'
   cure: 'Correct {key} by the documentation of that release; mostly it is mistyped or belongs to a newer one. Parameters that go to the driver itself stand without this prefix.'
   seen: 'found unknown parameter key "replication.storage.openshift.io/secret-name" with reserved prefix replication.storage.openshift.io/'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/parameters.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/parameters.go
 - id: csi-image-mirroring-not-enabled
   says: 'image mirroring is not enabled'
   means: a VolumeReplication acts on an image whose pool has no mirroring
@@ -185,7 +185,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"secondary"}}''', if: 'only if the data of the other site count, since a resync overwrites those here'}
   seen: 'failed to resync volume: rpc error: code = InvalidArgument desc = image is in primary state'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/replication.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/replication.go
 - id: csi-interval-specified-without-d-h-m-suffix
   says: 'interval specified without d, h, m suffix'
   lasts: true
@@ -195,7 +195,7 @@ messages:
   - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
   - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'with a unit in schedulingInterval'}
   seen: 'rpc error: code = InvalidArgument desc = interval specified without d, h, m suffix'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/replication.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/replication.go
 - id: csi-invalid-state-multiple-ready
   says: 'invalid state: multiple Ready ClientProfileReplication CRs'
   lasts: true
@@ -204,7 +204,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io <name>', if: 'for the one that names the wrong remote ClientProfile'}
   seen: 'ERROR invalid state: multiple Ready ClientProfileReplication CRs {"error": "multiple Ready ClientProfileReplication CRs found: [a b]"}'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofile_controller.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/4d64273b2679a9944e51cf49f7b036fe90ba1fa2/internal/controller/clientprofile_controller.go
 - id: csi-last-sync-time-not-found
   says: 'last sync time not found'
   weak: true
@@ -223,7 +223,7 @@ messages:
   run:
   - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if its data is still needed, at once, for the volume of that claim'}
   seen: 'PVC "data" is marked for deletion, cannot be part of VolumeReplication'
-  source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/pvc.go'
+  source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/pvc.go'
 - id: csi-mirroring-not-enabled-image-disabled-mode
   says: 'mirroring is not enabled on {volume}, image is in disabled Mode'
   lasts: true
@@ -232,7 +232,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''', if: 'on the cluster that holds the data'}
   seen: 'rpc error: code = InvalidArgument desc = mirroring is not enabled on 0001-0009-rook-ceph-0000000000000002-1, image is in disabled Mode'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/csi-addons/rbd/replication.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/replication.go
 - id: csi-mirroringmode-not-supported
   says: 'mirroringMode {word} not supported'
   lasts: true
@@ -242,14 +242,14 @@ messages:
   - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
   - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'with snapshot as mirroringMode'}
   seen: 'rpc error: code = InvalidArgument desc = mirroringMode image not supported'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/csi-addons/rbd/replication.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/replication.go
 - id: csi-more-than-pvcs-match-given-selector
   says: 'more than {count} PVCs match the given selector'
   lasts: true
   means: 'the selector of the VolumeGroupReplication fits more than {count} claims, which is all that one group may have'
   cure: 'Make the selector narrower and use several groups. The limit is max-group-pvcs in ConfigMap csi-addons-config; 100 is what was tested with Ceph.'
   seen: 'more than 100 PVCs match the given selector'
-  source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/docs/csi-addons-config.md'
+  source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/docs/csi-addons-config.md'
 - id: csi-not-resyncing-local-status-daemon-up-false
   says: 'not resyncing. Local status: daemon up=false'
   lasts: true
@@ -257,7 +257,7 @@ messages:
   cure: 'Bring the rook-ceph-rbd-mirror pods of this side to Ready, and let them reach the monitors and OSDs of the other one. The VolumeReplication then goes on by itself.'
   look: ['Pods {ns} app=rook-ceph-rbd-mirror']
   seen: 'rpc error: code = Internal desc = not resyncing. Local status: daemon up=false image is in "unknown" state'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.9/internal/csi-addons/rbd/replication.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.9.0/internal/csi-addons/rbd/replication.go
 - id: csi-parameter-supported-only
   says: '"{first}" parameter is supported only with "{second}"'
   means: 'the VolumeReplicationClass has {first} without {second}, to which it belongs'
@@ -266,7 +266,7 @@ messages:
   - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
   - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'with {second} or without {first} in the file'}
   seen: '"schedulingStartTime" parameter is supported only with "schedulingInterval"'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/replication.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/replication.go
 - id: csi-persistentvolumeclaim-part-group
   says: 'PersistentVolumeClaim is part of the group({group})'
   lasts: true
@@ -275,19 +275,19 @@ messages:
   run:
   - {changes: 'kubectl -n {claim_ns} label pvc {claim} <label>-', if: 'if the claim is really to go, as its deletion then goes on'}
   seen: 'PersistentVolumeClaim is part of the group(db/vgr-1) using matching label selector. Remove label from PersistentVolumeClaim (db/data-0) to allow deletion'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/volumegroupreplication_controller.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/volumegroupreplication_controller.go
 - id: csi-pvc-not-bound-any-pv
   says: 'PVC "{claim}" is not bound to any PV'
   means: 'claim {claim}, on which a job or a VolumeReplication is to work, has no volume yet'
   cure: 'Repair what keeps claim {claim} from being bound. The work is then tried again by itself.'
   seen: 'failed to get PVC: PVC "data" is not bound to any PV'
-  source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/pvc.go'
+  source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/pvc.go'
 - id: csi-pvc-not-owned-correct-volumereplication
   says: 'PVC ({claim}) not owned by correct VolumeReplication/VolumeGroupReplication "{replication}"'
   means: 'claim {claim} belongs to another VolumeReplication already, and only one may steer its mirroring'
   cure: 'See in its annotation replication.storage.openshift.io/volume-replication-name who has it, and delete the VolumeReplication that is not wanted.'
   seen: 'PVC (shop/data) not owned by correct VolumeReplication/VolumeGroupReplication "data-new"'
-  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/pvc.go
+  source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/pvc.go
 - id: csi-rbd-ret-30-read-only-file-system
   says: 'rbd: ret=-30, Read-only file system'
   lasts: true
@@ -296,7 +296,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''', if: 'if this cluster is to take over, after the other side is demoted or surely down'}
   seen: 'rpc error: code = Internal desc = rbd: ret=-30, Read-only file system'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: csi-rejected-another-clientprofilereplication-already
   says: 'rejected: another ClientProfileReplication ''{other}'' is already active for localClientProfile ''{profile}'''
   means: 'ClientProfile {profile} has its partner at the other site by {other} already, and one profile can have only one'
@@ -305,7 +305,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io <name>', if: 'for the rejected one'}
   - {changes: 'kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io {other}', if: 'instead, if the new one shall count'}
   seen: 'rejected: another ClientProfileReplication ''to-east'' is already active for localClientProfile ''storage-a'''
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofilereplication_controller.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/4d64273b2679a9944e51cf49f7b036fe90ba1fa2/internal/controller/clientprofilereplication_controller.go
 - id: csi-rejected-clientprofile-not-found
   says: 'rejected: ClientProfile ''{profile}'' not found'
   means: 'the ClientProfileReplication names the ClientProfile {profile}, which does not exist in its namespace'
@@ -313,7 +313,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} patch clientprofilereplications.csi.ceph.io <name> --type merge -p ''{"spec":{"localClientProfile":"<profile>"}}''', if: 'if the name is wrong'}
   seen: 'rejected: ClientProfile ''storage-a'' not found'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/internal/controller/clientprofilereplication_controller.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/4d64273b2679a9944e51cf49f7b036fe90ba1fa2/internal/controller/clientprofilereplication_controller.go
 - id: csi-replication-storage-openshift-pvc-protection
   says: 'replication.storage.openshift.io/pvc-protection in {count} resource instances'
   lasts: true
@@ -321,7 +321,7 @@ messages:
   cure: 'Let the CSI-Addons controller run and delete the VolumeReplications first. Look at their status if they hang: replication can be switched off only while the other site answers.'
   look: ['Pods csi-addons-system app.kubernetes.io/name=csi-addons']
   seen: 'Some content in the namespace has finalizers remaining: replication.storage.openshift.io/pvc-protection in 1 resource instances'
-  source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/finalizers.go'
+  source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/finalizers.go'
 - id: csi-scheduling-interval-cannot-empty
   says: 'scheduling interval cannot be empty'
   lasts: true
@@ -331,7 +331,7 @@ messages:
   - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
   - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'with a schedulingInterval such as 5m, or without it'}
   seen: 'rpc error: code = InvalidArgument desc = scheduling interval cannot be empty'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/csi-addons/rbd/replication.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/replication.go
 - id: csi-scheduling-only-supported-snapshot-mode
   says: 'scheduling is only supported for snapshot mode'
   lasts: true
@@ -341,7 +341,7 @@ messages:
   - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
   - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'without the schedule in the file, or with snapshot as mirroringMode'}
   seen: 'rpc error: code = InvalidArgument desc = scheduling is only supported for snapshot mode'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/csi-addons/rbd/replication.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/replication.go
 - id: csi-secondary-image-status-up-false
   says: 'secondary image status is up=false'
   lasts: true
@@ -349,7 +349,7 @@ messages:
   cure: 'Bring the rook-ceph-rbd-mirror pods of this site to Ready, and let them reach the monitors and OSDs of the other site. The VolumeReplication then goes on by itself.'
   look: ['Pods {ns} app=rook-ceph-rbd-mirror']
   seen: 'rpc error: code = InvalidArgument desc = secondary image status is up=false and state=unknown'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/replication.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/replication.go'
 - id: csi-secondary-image-status-up-true-state-error
   says: 'secondary image status is up=true and state=error'
   lasts: true
@@ -358,7 +358,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
   seen: 'rpc error: code = InvalidArgument desc = invalid arguments provided: secondary image status is up=true and state=error'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/replication.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/replication.go
 - id: csi-secondary-image-status-up-true-state-syncing
   says: 'secondary image status is up=true and state=syncing'
   means: 'the copy of the volume on this side is still being filled, so its replication cannot be switched off yet'
@@ -366,7 +366,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
   seen: 'rpc error: code = InvalidArgument desc = invalid arguments provided: secondary image status is up=true and state=syncing'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/replication.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/replication.go
 - id: csi-secondary-image-status-up-true-state-unknown
   says: 'secondary image status is up=true and state=unknown'
   lasts: true
@@ -375,7 +375,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''', if: 'only on the side that has the newest data'}
   seen: 'rpc error: code = InvalidArgument desc = invalid arguments provided: secondary image status is up=true and state=unknown'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/replication.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/replication.go
 - id: csi-write-protected-but-explicit-read-mode-requested
   says: 'is write-protected but explicit read-write mode requested'
   lasts: true

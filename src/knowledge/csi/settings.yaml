@@ -6,7 +6,7 @@ settings:
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
   value: 'field spec.nodePlugin.tolerations of the Driver of that name, or spec.driverSpecDefaults.nodePlugin.tolerations of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
   releases: 'rook >=1.20'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-daemonset-csi-ceph-com-nodeplugin-tolerations-rook-before-1-20
   setting: tolerations
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
@@ -18,7 +18,7 @@ settings:
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
   value: 'field spec.nodePlugin.affinity of the Driver of that name, or spec.driverSpecDefaults.nodePlugin.affinity of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
   releases: 'rook >=1.20'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-daemonset-csi-ceph-com-nodeplugin-affinity-rook-before-1-20
   setting: affinity
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
@@ -30,7 +30,7 @@ settings:
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
   value: 'field spec.nodePlugin.priorityClassName of the Driver of that name, or spec.driverSpecDefaults.nodePlugin.priorityClassName of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
   releases: 'rook >=1.20'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-daemonset-csi-ceph-com-nodeplugin-priorityclassname-rook-before-1-20
   setting: priorityClassName
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
@@ -42,7 +42,7 @@ settings:
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
   value: 'field spec.nodePlugin.kubeletDirPath of the Driver of that name, or spec.driverSpecDefaults.nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
   releases: 'rook >=1.20'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-daemonset-csi-ceph-com-nodeplugin-hostpath-rook-before-1-20
   setting: hostPath
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
@@ -54,7 +54,7 @@ settings:
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
   value: 'field spec.nodePlugin.resources of the Driver of that name, one entry for each container: plugin, registrar, liveness, addons, logRotator (Helm: the chart ceph-csi-drivers)'
   releases: 'rook >=1.20'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-daemonset-rbd-csi-ceph-com-nodeplugin-resources
   setting: resources
   of: 'DaemonSet *.rbd.csi.ceph.com-nodeplugin*'
@@ -78,7 +78,7 @@ settings:
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
   value: field spec.nodePlugin.containerExtraArgs of the Driver of that name, by name of the container
   releases: 'rook >=1.20'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-daemonset-csi-ceph-com-nodeplugin-image
   setting: image
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
@@ -96,7 +96,7 @@ settings:
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
   value: field spec.liveness.metricsPort of the Driver of that name
   releases: 'rook >=1.20'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 
 # Controller pods of the ceph-csi-operator
 - id: csi-setting-deployment-csi-ceph-com-ctrlplugin-tolerations
@@ -104,7 +104,7 @@ settings:
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
   value: 'field spec.controllerPlugin.tolerations of the Driver of that name, or spec.driverSpecDefaults.controllerPlugin.tolerations of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
   releases: 'rook >=1.20'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-deployment-csi-ceph-com-ctrlplugin-tolerations-rook-before-1-20
   setting: tolerations
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
@@ -122,13 +122,13 @@ settings:
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
   value: 'field spec.controllerPlugin.deploymentStrategy of the Driver of that name'
   releases: 'rook >=1.20'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-deployment-csi-ceph-com-ctrlplugin-affinity
   setting: affinity
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
   value: 'field spec.controllerPlugin.affinity of the Driver of that name, or spec.driverSpecDefaults.controllerPlugin.affinity of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
   releases: 'rook >=1.20'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-deployment-csi-ceph-com-ctrlplugin-affinity-rook-before-1-20
   setting: affinity
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
@@ -140,7 +140,7 @@ settings:
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
   value: 'field spec.controllerPlugin.priorityClassName of the Driver of that name, or spec.driverSpecDefaults.controllerPlugin.priorityClassName of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
   releases: 'rook >=1.20'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-deployment-csi-ceph-com-ctrlplugin-priorityclassname-rook-before-1-20
   setting: priorityClassName
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
@@ -152,7 +152,7 @@ settings:
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
   value: 'field spec.controllerPlugin.replicas of the Driver of that name, or spec.driverSpecDefaults.controllerPlugin.replicas of OperatorConfig ceph-csi-operator-config for all drivers (Helm: the chart ceph-csi-drivers)'
   releases: 'rook >=1.20'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-deployment-csi-ceph-com-ctrlplugin-replicas-rook-before-1-20
   setting: replicas
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
@@ -164,7 +164,7 @@ settings:
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
   value: 'field spec.controllerPlugin.hostNetwork of the Driver of that name, or spec.driverSpecDefaults.controllerPlugin.hostNetwork of OperatorConfig ceph-csi-operator-config (Helm: the chart ceph-csi-drivers)'
   releases: 'rook >=1.20'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-deployment-csi-ceph-com-ctrlplugin-hostnetwork-rook-before-1-20
   setting: hostNetwork
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
@@ -176,7 +176,7 @@ settings:
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
   value: 'field spec.controllerPlugin.resources of the Driver of that name, one entry for each container: plugin, provisioner, attacher, resizer, snapshotter, omapGenerator, addons (Helm: the chart ceph-csi-drivers)'
   releases: 'rook >=1.20'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-deployment-rbd-csi-ceph-com-ctrlplugin-resources
   setting: resources
   of: 'Deployment *.rbd.csi.ceph.com-ctrlplugin'
@@ -200,7 +200,7 @@ settings:
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
   value: field spec.controllerPlugin.containerExtraArgs of the Driver of that name, by name of the container
   releases: 'rook >=1.20'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-deployment-csi-ceph-com-ctrlplugin-image
   setting: image
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
@@ -220,31 +220,31 @@ settings:
   of: Deployment ceph-csi-controller-manager
   value: value ceph-csi-operator.controllerManager.manager.resources of the chart rook-ceph, or the Deployment in csi-operator.yaml
   releases: 'rook >=1.18'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/deploy/charts/ceph-csi-operator/values.yaml
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/deploy/charts/ceph-csi-operator/values.yaml
 - id: csi-setting-deployment-ceph-csi-controller-manager-tolerations
   setting: tolerations
   of: Deployment ceph-csi-controller-manager
   value: value ceph-csi-operator.controllerManager.tolerations of the chart rook-ceph, or the Deployment in csi-operator.yaml
   releases: 'rook >=1.18'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/deploy/charts/ceph-csi-operator/values.yaml
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/deploy/charts/ceph-csi-operator/values.yaml
 - id: csi-setting-deployment-ceph-csi-controller-manager-priorityclassname
   setting: priorityClassName
   of: Deployment ceph-csi-controller-manager
   value: value ceph-csi-operator.controllerManager.priorityClassName of the chart rook-ceph, or the Deployment in csi-operator.yaml
   releases: 'rook >=1.18'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/deploy/charts/ceph-csi-operator/values.yaml
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/deploy/charts/ceph-csi-operator/values.yaml
 - id: csi-setting-deployment-ceph-csi-controller-manager-replicas
   setting: replicas
   of: Deployment ceph-csi-controller-manager
   value: value ceph-csi-operator.controllerManager.replicas of the chart rook-ceph, or the Deployment in csi-operator.yaml
   releases: 'rook >=1.18'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/deploy/charts/ceph-csi-operator/values.yaml
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/deploy/charts/ceph-csi-operator/values.yaml
 - id: csi-setting-deployment-ceph-csi-controller-manager-image
   setting: image
   of: Deployment ceph-csi-controller-manager
   value: value ceph-csi-operator.controllerManager.manager.image of the chart rook-ceph, or the Deployment in csi-operator.yaml
   releases: 'rook >=1.18'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/deploy/charts/ceph-csi-operator/values.yaml
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/deploy/charts/ceph-csi-operator/values.yaml
 
 # Classic layout
 - id: csi-setting-daemonset-csi-rbdplugin-tolerations

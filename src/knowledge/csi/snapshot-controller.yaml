@@ -5,7 +5,7 @@ messages:
   means: 'the VolumeSnapshot names a claim that does not exist in its namespace'
   cure: 'A snapshot can be taken only of a claim of the same namespace. Delete the VolumeSnapshot and make it again with the right name in spec.source.persistentVolumeClaimName.'
   seen: 'Failed to create snapshot content with error snapshot controller failed to update nightly on API server: cannot get claim from snapshot'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-binding-between-pv-pvc-broken
   says: 'binding between PV {volume} and PVC {claim} is broken'
   means: 'claim {claim} names volume {volume}, but the volume does not name the claim, as after a claim was restored from a backup or made again by hand'
@@ -14,14 +14,14 @@ messages:
   run:
   - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'if no other claim uses the volume, with Retain so that its data cannot go'}
   seen: 'binding between PV pvc-1 and PVC data is broken'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-both-spec-volumesnapshotref-name-namespace-must-set
   says: 'both spec.volumeSnapshotRef.name {...}and spec.volumeSnapshotRef.namespace {...}must be set'
   lasts: true
   means: 'the VolumeSnapshotContent does not say fully to which VolumeSnapshot it belongs'
   cure: 'Set spec.volumeSnapshotRef.name and spec.volumeSnapshotRef.namespace to the VolumeSnapshot that shall use it; you may create that one afterwards.'
   seen: 'The VolumeSnapshotContent "old" is invalid: spec.volumeSnapshotRef: Invalid value: "object": both spec.volumeSnapshotRef.name and spec.volumeSnapshotRef.namespace must be set'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/client/apis/volumesnapshot/v1/types.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/client/apis/volumesnapshot/v1/types.go
 - id: csi-bound-but-volumesnapshotcontent-not-volumesnapshot
   says: 'is bound, but VolumeSnapshotContent {content} is not bound to the VolumeSnapshot correctly'
   lasts: true
@@ -31,7 +31,7 @@ messages:
   - {changes: 'kubectl patch volumesnapshotcontent {content} --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}'''}
   - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml'}
   seen: 'snapshot default/data is bound, but VolumeSnapshotContent snapcontent-1 is not bound to the VolumeSnapshot correctly, could not bind'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-cannot-add-finalizer-claim-because-being-deleted
   says: 'cannot add finalizer on claim because it is being deleted'
   lasts: true
@@ -40,7 +40,7 @@ messages:
   run:
   - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if its data is still needed, at once, for the volume of that claim'}
   seen: 'Failed to create snapshot content with error snapshot controller failed to update data on API server: cannot add finalizer on claim because it is being deleted'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-cannot-add-finalizer-claim-snapshot-being-deleted
   says: 'cannot add finalizer on claim [{claim}] for snapshot [{snapshot}]: claim is being deleted'
   lasts: true
@@ -49,7 +49,7 @@ messages:
   run:
   - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if its data is still needed, at once, for the volume of {claim}'}
   seen: 'cannot add finalizer on claim [default/data] for snapshot [default/nightly]: claim is being deleted'
-  source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go'
+  source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go'
 - id: csi-cannot-find-default-snapshot-class
   says: 'cannot find default snapshot class'
   means: no VolumeSnapshotClass for this driver is marked as default
@@ -58,7 +58,7 @@ messages:
   run:
   - {changes: 'kubectl annotate volumesnapshotclass <class> --overwrite snapshot.storage.kubernetes.io/is-default-class=true', if: 'for the class of this driver'}
   seen: 'failed to get input parameters to create snapshot snap-1: "cannot find default snapshot class"'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-cannot-get-credentials-snapshot-content
   says: 'cannot get credentials for snapshot content "{content}"'
   lasts: true
@@ -67,7 +67,7 @@ messages:
   run:
   - {changes: 'kubectl annotate volumesnapshotcontent {content} --overwrite snapshot.storage.kubernetes.io/deletion-secret-name=<secret> snapshot.storage.kubernetes.io/deletion-secret-namespace={ns}', if: 'with rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner'}
   seen: 'Failed to create snapshot: failed to get input parameters to create snapshot for content snapcontent-1: "cannot get credentials for snapshot content \"snapcontent-1\""'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/sidecar-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/sidecar-controller/snapshot_controller.go
 - id: csi-cannot-patch-resource-volumesnapshotcontents
   says: 'cannot patch resource "volumesnapshotcontents'
   lasts: true
@@ -88,7 +88,7 @@ messages:
   - {changes: 'kubectl patch volumesnapshotcontent {content} --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}'''}
   - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml'}
   seen: 'Could not bind snapshot nightly and content snapcontent-1, the VolumeSnapshotRef does not match'
-  source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go'
+  source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go'
 - id: csi-default-snapshot-class-already-exists-driver
   says: 'default snapshot class: {class} already exists for driver: {driver}'
   lasts: true
@@ -106,14 +106,14 @@ messages:
   run:
   - {changes: 'kubectl annotate volumesnapshotclass <class> snapshot.storage.kubernetes.io/is-default-class-', if: 'for all of them but one'}
   seen: 'Failed to set default snapshot class with error 2 default snapshot classes were found'
-  source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go'
+  source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go'
 - id: csi-dynamically-provisioned-while-expecting-pre-one
   says: 'dynamically provisioned while expecting a pre-provisioned one'
   lasts: true
   means: 'the VolumeSnapshot names a VolumeSnapshotContent that was made for another snapshot, not one made by hand'
   cure: 'Make a VolumeSnapshotContent of its own with the same snapshotHandle in spec.source, deletionPolicy: Retain, and this VolumeSnapshot in spec.volumeSnapshotRef. Then name that one.'
   seen: 'VolumeSnapshotContent is dynamically provisioned while expecting a pre-provisioned one'
-  source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go'
+  source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go'
 - id: csi-empty-pool-name-rbd-image-will-created
   says: 'empty pool name in which rbd image will be created'
   lasts: true
@@ -123,7 +123,7 @@ messages:
   - {reads: 'kubectl get volumesnapshotclass <class> -o yaml > snapshotclass.yaml', if: 'for the class of the snapshot'}
   - {changes: 'kubectl replace --force -f snapshotclass.yaml', if: 'without pool'}
   seen: 'rpc error: code = InvalidArgument desc = empty pool name in which rbd image will be created'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - id: csi-empty-snapshot-name-prefix-provision
   says: 'empty snapshot name prefix to provision snapshot from'
   lasts: true
@@ -133,34 +133,34 @@ messages:
   - {reads: 'kubectl get volumesnapshotclass <class> -o yaml > snapshotclass.yaml', if: 'for the class of the snapshot'}
   - {changes: 'kubectl replace --force -f snapshotclass.yaml', if: 'without snapshotNamePrefix'}
   seen: 'rpc error: code = InvalidArgument desc = empty snapshot name prefix to provision snapshot from'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - id: csi-error-getting-snapshotcontent-snapshot
   says: 'error getting snapshotcontent {content} for snapshot {snapshot}'
   lasts: true
   means: 'the claim is to be made from snapshot {snapshot}, whose VolumeSnapshotContent {content} is gone'
   cure: 'Restore another snapshot. If this one is still in Ceph and you know its snapshotHandle from a backup, make a VolumeSnapshotContent with it and deletionPolicy: Retain, and a new VolumeSnapshot that names it.'
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name nightly: error getting snapshotcontent snapcontent-1 for snapshot nightly'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-exactly-one-persistentvolumeclaimname
   says: 'Exactly one of PersistentVolumeClaimName and VolumeSnapshotContentName should be specified'
   means: 'the VolumeSnapshot names both a claim and an existing snapshot as its source, or neither'
   cure: 'Make the VolumeSnapshot again with one of the two: spec.source.persistentVolumeClaimName for a new snapshot, or volumeSnapshotContentName for one that exists.'
   seen: 'syncSnapshot[shop/snap]: validation error, Exactly one of PersistentVolumeClaimName and VolumeSnapshotContentName should be specified'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-exactly-one-volumehandle-snapshothandle
   says: 'exactly one of volumeHandle and snapshotHandle'
   lasts: true
   means: 'spec.source of the VolumeSnapshotContent has both or neither of volumeHandle and snapshotHandle'
   cure: 'For a snapshot that is already in Ceph set spec.source.snapshotHandle alone. New snapshots need no VolumeSnapshotContent made by hand.'
   seen: 'The VolumeSnapshotContent "old" is invalid: spec.source: Invalid value: "object": exactly one of volumeHandle and snapshotHandle must be set'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/client/apis/volumesnapshot/v1/types.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/client/apis/volumesnapshot/v1/types.go
 - id: csi-exactly-one-volumesnapshotcontentname
   says: 'exactly one of volumeSnapshotContentName and persistentVolumeClaimName'
   lasts: true
   means: 'spec.source of the VolumeSnapshot has both or neither of a claim and a VolumeSnapshotContent'
   cure: 'For a new snapshot set spec.source.persistentVolumeClaimName alone; for one that is already in Ceph, spec.source.volumeSnapshotContentName alone.'
   seen: 'The VolumeSnapshot "nightly" is invalid: spec.source: Invalid value: "object": exactly one of volumeSnapshotContentName and persistentVolumeClaimName must be set'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/client/apis/volumesnapshot/v1/types.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/client/apis/volumesnapshot/v1/types.go
 - id: csi-exiting-due-failure-ensure-crds-exist-during
   says: 'Exiting due to failure to ensure CRDs exist during startup'
   means: 'the snapshot-controller does not find the definitions (CRDs) of VolumeSnapshots that it needs'
@@ -168,7 +168,7 @@ messages:
   run:
   - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the release of the snapshot-controller'}
   seen: 'Exiting due to failure to ensure CRDs exist during startup: Failed to list v1 volumesnapshots with error=the server could not find the requested resource'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/cmd/snapshot-controller/main.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/cmd/snapshot-controller/main.go
 - id: csi-expects-pre-provisioned-volumesnapshotcontent
   says: 'expects a pre-provisioned VolumeSnapshotContent {content} but gets a dynamically provisioned one'
   lasts: true
@@ -177,7 +177,7 @@ messages:
   run:
   - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml', if: 'as a pattern for the new one'}
   seen: 'snapshot default/restore expects a pre-provisioned VolumeSnapshotContent snapcontent-1 but gets a dynamically provisioned one'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-failed-delete-snapshot-content-snapshothandle
   says: 'failed to delete snapshot content {content}: snapshotHandle is missing'
   lasts: true
@@ -186,7 +186,7 @@ messages:
   run:
   - {changes: 'kubectl patch volumesnapshotcontent {content} --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'if status.snapshotHandle is empty and no snapshot is being taken'}
   seen: 'failed to delete snapshot content snapcontent-1: snapshotHandle is missing'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/sidecar-controller/csi_handler.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/sidecar-controller/csi_handler.go
 - id: csi-failed-get-snapshot-class-content
   says: 'Failed to get snapshot class {class} for snapshot content'
   overrides: [csi-volumesnapshotclass-snapshot-storage-not-found]
@@ -194,7 +194,7 @@ messages:
   means: 'VolumeSnapshotClass {class}, with which the snapshot was taken, no longer exists'
   cure: 'Create VolumeSnapshotClass {class} again with the same driver, clusterID and secret; the snapshots then go on by themselves.'
   seen: 'Failed to get snapshot class csi-rbdplugin-snapclass for snapshot content snapcontent-1: volumesnapshotclass.snapshot.storage.k8s.io "csi-rbdplugin-snapclass" not found'
-  source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/sidecar-controller/snapshot_controller.go'
+  source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/sidecar-controller/snapshot_controller.go'
 - id: csi-failed-get-snapshot-credentials
   says: 'Failed to get snapshot credentials'
   lasts: true
@@ -203,7 +203,7 @@ messages:
   run:
   - {changes: 'kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/deletion-secret-name=<secret> snapshot.storage.kubernetes.io/deletion-secret-namespace={ns}', if: 'with rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner'}
   seen: 'Failed to get snapshot credentials'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/sidecar-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/sidecar-controller/snapshot_controller.go
 - id: csi-failed-take-snapshot-volume-operation-not-permitted
   says: 'failed to take snapshot of the volume{...}Operation not permitted'
   lasts: true
@@ -222,7 +222,7 @@ messages:
   run:
   - {changes: 'kubectl annotate volumesnapshotclass <class> --overwrite snapshot.storage.kubernetes.io/is-default-class=true', if: 'for the class of this driver'}
   seen: 'Failed to create snapshot content with error failed to take snapshot nightly without a snapshot class'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-flag-provided-but-not-defined-enable-volume
   says: 'flag provided but not defined: -enable-volume-group-snapshots'
   in: [snapshot-controller]
@@ -232,13 +232,13 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'without Helm'}
   seen: 'flag provided but not defined: -enable-volume-group-snapshots'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/CHANGELOG/CHANGELOG-8.2.md
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/CHANGELOG/CHANGELOG-8.2.md
 - id: csi-not-yet-bound-pv-will-not-attempt
   says: 'is not yet bound to a PV, will not attempt to take a'
   means: 'the claim to take a snapshot of has no volume yet'
   cure: Repair what keeps the claim from being bound. The snapshot is tried again by itself.
   seen: 'Failed to create snapshot content with error the PVC data is not yet bound to a PV, will not attempt to take a snapshot'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-pre-provisioned-while-expecting-dynamically-one
   says: 'is pre-provisioned while expecting a dynamically provisioned one'
   lasts: true
@@ -247,7 +247,7 @@ messages:
   run:
   - {changes: 'kubectl patch volumesnapshotcontent <content> --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}''', if: 'for the content in the message'}
   seen: 'VolumeSnapshotContent snapcontent-1 is pre-provisioned while expecting a dynamically provisioned one'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-pvc-source-protection-resource-instances
   says: 'pvc-as-source-protection in {count} resource instances'
   lasts: true
@@ -265,13 +265,13 @@ messages:
   run:
   - {changes: 'kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/deletion-secret-name=<secret> snapshot.storage.kubernetes.io/deletion-secret-namespace={ns}', if: 'with rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner'}
   seen: 'cannot retrieve secrets for snapshot content "snapcontent-1", err: secret name or namespace not specified'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/sidecar-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/sidecar-controller/snapshot_controller.go
 - id: csi-snapshot-being-used-restore-pvc
   says: 'Snapshot is being used to restore a PVC'
   means: 'a volume is still being made from this snapshot, so its deletion waits'
   cure: Wait until the new claim is Bound; the deletion then goes on by itself. If the claim hangs, repair what keeps it Pending, or delete it if nobody needs it.
   seen: 'Snapshot is being used to restore a PVC'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-snapshot-provided-secret-empty
   says: 'snapshot{...}provided secret is empty'
   means: the VolumeSnapshotClass names no secret, so the driver may not take or delete snapshots
@@ -287,7 +287,7 @@ messages:
   means: 'VolumeSnapshot {snapshot} shall stand for the existing VolumeSnapshotContent {content}, which is not there'
   cure: 'Create the VolumeSnapshotContent with the snapshotHandle of the snapshot in Ceph, or correct spec.source.volumeSnapshotContentName.'
   seen: 'snapshot shop/snap requests an non-existing content snapcontent-1'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-snapshotcontent-snapshot-bound-different
   says: 'snapshotcontent {content} for snapshot {snapshot} is bound to a different snapshot'
   lasts: true
@@ -296,21 +296,21 @@ messages:
   run:
   - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml', if: 'as a pattern for the new one'}
   seen: 'snapshotcontent snapcontent-1 for snapshot nightly is bound to a different snapshot'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-snapshotcontent-snapshot-handled-different-csi
   says: 'snapshotcontent {content} for snapshot {snapshot} is handled by a different CSI driver than requested by StorageClass {class}'
   lasts: true
   means: 'snapshot {snapshot} was taken by another driver than the one of StorageClass {class}'
   cure: 'Create the claim with a StorageClass of the driver that made the snapshot; RBD snapshots cannot be restored to CephFS.'
   seen: 'snapshotcontent snapcontent-1 for snapshot shop/nightly is handled by a different CSI driver than requested by StorageClass rook-cephfs'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-snapshotting-non-csi-volumes-not-supported
   says: 'snapshotting non-CSI volumes is not supported'
   lasts: true
   means: 'the volume was not made by a CSI driver, and only those can take snapshots'
   cure: 'Copy the files into a new volume of a CSI StorageClass, and take snapshots of that.'
   seen: 'snapshotting non-CSI volumes is not supported, snapshot:default/nightly'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-sourcevolumemode-required-once-set
   says: 'sourceVolumeMode is required once set'
   lasts: true
@@ -344,14 +344,14 @@ messages:
   means: 'the snapshot asks for VolumeSnapshotClass {snapclass}, which does not exist'
   cure: 'Create VolumeSnapshotClass {snapclass} for the driver of the volume (Rook has examples in deploy/examples/csi), or name an existing one in spec.volumeSnapshotClassName of a new VolumeSnapshot.'
   seen: 'Failed to get snapshot class with error failed to retrieve snapshot class csi-rbd from the informer: "volumesnapshotclass.snapshot.storage.k8s.io \"csi-rbd\" not found"'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-volumesnapshotclassname-must-not-empty-string
   says: 'volumeSnapshotClassName must not be the empty string'
   lasts: true
   means: 'volumeSnapshotClassName is written down, but empty'
   cure: 'Write the name of a VolumeSnapshotClass there, or leave the line out: the default class then counts.'
   seen: 'The VolumeSnapshot "nightly" is invalid: spec.volumeSnapshotClassName: Invalid value: "string": volumeSnapshotClassName must not be the empty string when set'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/client/apis/volumesnapshot/v1/types.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/client/apis/volumesnapshot/v1/types.go
 - id: csi-volumesnapshotcontent-bound-different-snapshot
   says: 'VolumeSnapshotContent [{content}] is bound to a different snapshot'
   lasts: true
@@ -360,14 +360,14 @@ messages:
   run:
   - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml', if: 'as a pattern for the new one'}
   seen: 'VolumeSnapshotContent [snapcontent-1] is bound to a different snapshot'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-volumesnapshotcontent-missing
   says: 'VolumeSnapshotContent is missing'
   lasts: true
   means: 'the VolumeSnapshotContent of this snapshot was deleted, so Kubernetes no longer knows which snapshot in Ceph it is'
   cure: 'If you have its old snapshotHandle from a backup and the snapshot is still in Ceph, make a new VolumeSnapshotContent with it and deletionPolicy: Retain. Otherwise take a new snapshot, then delete this VolumeSnapshot.'
   seen: 'VolumeSnapshotContent is missing'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-volumesnapshotcontent-not-bound-volumesnapshot
   says: 'VolumeSnapshotContent is not bound to the VolumeSnapshot correctly'
   lasts: true
@@ -376,4 +376,4 @@ messages:
   run:
   - {changes: 'kubectl patch volumesnapshotcontent <content> --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}''', if: 'for the old content, first'}
   seen: 'VolumeSnapshotContent is not bound to the VolumeSnapshot correctly'
-  source: https://github.com/kubernetes-csi/external-snapshotter/blob/release-8.6/pkg/common-controller/snapshot_controller.go
+  source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go

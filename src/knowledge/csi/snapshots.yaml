@@ -5,7 +5,7 @@ messages:
   means: 'the volume shows a snapshot of CephFS, and several snapshots there have {snapshot} in their names, so the driver does not know which'
   cure: 'List the folder .snap of the source volume. Remove the snapshots that were made by hand with this name in theirs, if nobody needs them; the volume then mounts by itself.'
   seen: 'rpc error: code = InvalidArgument desc = ambiguous backingSnapshotID csi-snap-1 in /volumes/csi/csi-vol-1/.snap'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/nodeserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/nodeserver.go
 - id: csi-backingsnapshot-may-used-only-read-access-modes
   says: 'backingSnapshot may be used only with read-only access modes'
   means: the StorageClass makes views of snapshots, which cannot be written
@@ -20,7 +20,7 @@ messages:
   cure: 'Name a StorageClass without backingSnapshot in the claim, or a VolumeSnapshot in its dataSource with ReadOnlyMany.'
   look: ['StorageClass/{storageclass} parameters.backingSnapshot']
   seen: 'rpc error: code = InvalidArgument desc = backingSnapshot option requires snapshot volume source'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/store/volumeoptions.go'
 - id: csi-but-does-not-permission-do
   says: 'but does not have permission to do so'
   means: the new claim changes the mode (Block or Filesystem) of the snapshot it is made from
@@ -29,7 +29,7 @@ messages:
   run:
   - {changes: 'kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/allow-volume-mode-change=true', if: 'if the change is wanted'}
   seen: 'requested volume default/data modifies the mode of the source volume but does not have permission to do so.'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-cannot-expand-snapshot-backed-volume
   says: 'cannot expand snapshot-backed volume'
   means: the volume is only a read-only view of a snapshot and has no size of its own
@@ -100,7 +100,7 @@ messages:
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'if the line ends in forbidden, with Rook in the namespace rook-ceph, without Helm'}
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name nightly: error getting snapshot nightly from api server: volumesnapshots.snapshot.storage.k8s.io "nightly" not found'
-  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
+  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go'
 - id: csi-failed-decode-csi-identifier
   says: 'failed to decode CSI identifier'
   lasts: true
@@ -132,7 +132,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with "true" or "false" for backingSnapshot, or without it'}
   seen: 'rpc error: code = InvalidArgument desc = failed to parse backingSnapshot: strconv.ParseBool: parsing "yes": invalid syntax'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/cephfs/store/volumeoptions.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/store/volumeoptions.go
 - id: csi-flag-provided-but-not-defined-feature-gate
   says: 'flag provided but not defined: -feature-gate'
   unless: '-feature-gates'
@@ -153,7 +153,7 @@ messages:
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.resources.requests.storage'
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.dataSource'
   seen: 'requested volume size 1073741824 is less than the size 5368709120 for the source snapshot snap-1'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-maxsnapshotsonimage-flag-value-should-between-1-500
   says: 'maxsnapshotsonimage flag value should be between 1 and 500'
   lasts: true
@@ -162,7 +162,7 @@ messages:
   run:
   - {disrupts: 'helm -n {object_ns} upgrade <release> ceph-csi-rbd --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.maxSnapshotsOnImage=450', if: 'with the version of the chart that is installed'}
   seen: 'maxsnapshotsonimage flag value should be between 1 and 500'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/cmd/cephcsi.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/cmd/cephcsi.go
 - id: csi-minsnapshotsonimage-flag-value-should-less
   says: 'minsnapshotsonimage flag value should be less than maxsnapshotsonimage'
   lasts: true
@@ -171,7 +171,7 @@ messages:
   run:
   - {disrupts: 'helm -n {object_ns} upgrade <release> ceph-csi-rbd --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.minSnapshotsOnImage=250 --set provisioner.maxSnapshotsOnImage=450', if: 'with the version of the chart that is installed'}
   seen: 'minsnapshotsonimage flag value should be less than maxsnapshotsonimage'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/cmd/cephcsi.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/cmd/cephcsi.go
 - id: csi-name-snapshot-being-deleted
   says: 'by Name {snapshot}: snapshot {again} is being deleted'
   lasts: true
@@ -180,13 +180,13 @@ messages:
   run:
   - {changes: 'kubectl patch volumesnapshotcontent <content> --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}''', if: 'if you need this state of the data, at once, for the content of {snapshot}'}
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name nightly: snapshot nightly is being deleted'
-  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
+  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go'
 - id: csi-name-snapshot-not-ready
   says: 'by Name {snapshot}: snapshot {again} is not Ready'
   means: 'VolumeSnapshot {snapshot}, from which the claim is to be made, is not ready yet'
   cure: 'Read the error in the status of the VolumeSnapshot and of its content, and cure that. The claim then goes on by itself.'
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name nightly: snapshot nightly is not Ready'
-  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
+  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go'
 - id: csi-new-pvc-request-must-greater-than-equal
   says: 'new PVC request must be greater than or equal in size to the specified PVC data source'
   lasts: true
@@ -196,7 +196,7 @@ messages:
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.resources.requests.storage'
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.dataSource'
   seen: 'error, new PVC request must be greater than or equal in size to the specified PVC data source, requested 1073741824 but source is 5368709120'
-  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go'
+  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go'
 - id: csi-no-matches-kind-version-snapshot-storage-v1alpha1
   says: 'no matches for kind "VolumeSnapshot{kind}" in version "snapshot.storage.k8s.io/v1alpha1"'
   lasts: true
@@ -220,7 +220,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume snapshot ls {filesystem} <subvolume> --group_name <group>', if: 'for the names of the snapshots'}
   seen: 'rpc error: code = InvalidArgument desc = no snapshot with backingSnapshotID f279df14 found in /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount/.snap'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/cephfs/nodeserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/nodeserver.go
 - id: csi-none-configured-topology-pools-matched-passed-pool
   says: 'none of the configured topology pools {...} matched passed in pool name ({pool})'
   lasts: true
@@ -230,14 +230,14 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with an entry for {pool} in topologyConstrainedPools'}
   seen: 'rpc error: code = Internal desc = none of the configured topology pools (&[{PoolName:zone-a}]) matched passed in pool name (zone-b)'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/topology.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/topology.go
 - id: csi-not-handled-csi-driver-storageclass
   says: 'is not handled by CSI driver of StorageClass'
   means: the snapshot was made by another driver than the one of the StorageClass
   cure: Create the claim with a StorageClass of the driver that made the snapshot; RBD snapshots cannot be restored to CephFS.
   look: ['StorageClass/{storageclass} provisioner']
   seen: 'snapshotcontent snapcontent-1 for snapshot snap-1 is not handled by CSI driver of StorageClass rook-cephfs'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-not-snapshot-feature-layering
   says: 'has not snapshot feature(layering)'
   lasts: true
@@ -245,7 +245,7 @@ messages:
   cure: 'Create a claim from a StorageClass whose imageFeatures has layering, copy the data there from a pod that mounts both, and use that one.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageFeatures']
   seen: 'rpc error: code = InvalidArgument desc = volume(0001-0009-rook-ceph-0000000000000002-1) has not snapshot feature(layering)'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - id: csi-operation-given-id-already-exists
   says: 'operation with given id {id} already exists'
   weak: true
@@ -254,7 +254,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'if it stays for many minutes and Ceph is well'}
   seen: 'rpc error: code = Aborted desc = a Clone operation with given id 0001-0009-rook-ceph-0000000000000001-1111 already exists'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/util/idlocker.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/idlocker.go'
 - id: csi-operation-given-snapshot-id
   says: 'desc = an operation with the given Snapshot ID'
   if: ['Ceph health.checks.PG_AVAILABILITY']
@@ -278,7 +278,7 @@ messages:
   cure: 'Use a StorageClass with the same clusterID and fsName as the volume from which the snapshot was taken.'
   look: ['StorageClass/{storageclass} parameters.{option}']
   seen: 'rpc error: code = InvalidArgument desc = fsName option mismatch with backing snapshot: got otherfs, expected myfs'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/cephfs/store/volumeoptions.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/store/volumeoptions.go
 - id: csi-provision-volume-image-not-found-rbd
   says: 'failed to provision volume{...}image not found: RBD image not found'
   releases: 'ceph-csi >=3.6.0, ceph-csi <3.12.0'
@@ -299,7 +299,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all {image}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'}
   seen: 'rpc error: code = ResourceExhausted desc = rbd image replicapool/csi-vol-1 has 451 snapshots'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - id: csi-rbd-image-snapshots-error-deleting-trash
   says: 'RBD image has snapshots (error deleting image from trash)'
   lasts: true
@@ -334,7 +334,7 @@ messages:
   means: 'the CephFS volume was deleted, and only its snapshots are left'
   cure: 'Make a new claim from one of its VolumeSnapshots to get the data back. The rest goes by itself when the last VolumeSnapshot is deleted.'
   seen: 'rados: ret=-2, No such file or directory: "subvolume ''csi-vol-1'' is removed and has only snapshots retained"'
-  source: 'https://github.com/ceph/ceph/blob/main/src/pybind/mgr/volumes/fs/operations/versions/subvolume_v2.py'
+  source: 'https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/versions/subvolume_v2.py'
 - id: csi-ret-31-too-many-links-snap
   says: 'ret=-31, Too many links{...}/.snap/'
   lasts: true
@@ -344,7 +344,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_max_snaps_per_dir <number>', if: 'if more are wanted, by a small step'}
   seen: 'rpc error: code = Internal desc = rados: ret=-31, Too many links: "error in mkdir /volumes/csi/csi-vol-1/.snap/csi-snap-101"'
-  source: https://github.com/ceph/ceph/blob/main/src/common/options/mds.yaml.in
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/options/mds.yaml.in
 - id: csi-smaller-than-source-volume-size
   says: 'is smaller than source volume size'
   means: the new claim asks for less space than the volume or snapshot that it copies
@@ -359,7 +359,7 @@ messages:
   means: 'the claim is to be filled from snapshot {snapshot}, which the CSI driver has not taken yet'
   cure: Wait until the VolumeSnapshot is ready, or repair what keeps it from that. The claim follows by itself.
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name backup: snapshot handle backup is not available'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-snapshot-not-bound
   says: 'snapshot {name} not bound'
   means: 'VolumeSnapshot {name} has no content yet, so no volume can be made from it'
@@ -368,7 +368,7 @@ messages:
   - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'if no snapshot-controller is installed, in the release of the image csi-snapshotter'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"snapshotPolicy":"volumeSnapshot"}}''', if: 'from Rook 1.20, if the snapshotPolicy is none'}
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name snap-1: snapshot snap-1 not bound'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-snapshots-count-image-reached-configured-hard-limit
   says: 'snapshots count {count} on image: {image} reached configured hard limit'
   means: 'the image has {count} snapshots, more than ceph-csi allows'
@@ -391,7 +391,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls {pool}', if: 'otherwise, to look for it under another name'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd rename {pool}/<present name> {pool}/<image>', if: 'if it was renamed'}
   seen: 'failed to take snapshot of the volume: rpc error: code = NotFound desc = source Volume ID 0001-0009-rook-ceph-0000000000000002-1 not found'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - id: csi-volume-snapshots
   says: 'volume has snapshots'
   means: the CephFS volume cannot be deleted while it has snapshots

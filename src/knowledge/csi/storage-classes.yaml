@@ -8,7 +8,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'to switch topology off, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'to switch topology off, from Rook 1.20'}
   seen: 'computed topology label prefix "topology.a-very-long-name-of-a-namespace-for-storage.rbd.csi.ceph.com" for node exceeds length limits'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/topology.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/topology.go
 - id: csi-create-rbd-image-ret-95-operation-not-supported
   says: 'failed to create rbd image: rbd: ret=-95, Operation not supported'
   lasts: true
@@ -39,7 +39,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_TOPOLOGY_DOMAIN_LABELS'}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20, for nodePlugin.topology.domainLabels'}
   seen: 'duplicate label "topology.kubernetes.io/zone" found in domain labels'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/topology.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/topology.go
 - id: csi-empty-datapool-name-provision-volume
   says: 'empty datapool name to provision volume from'
   lasts: true
@@ -49,7 +49,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with an erasure coded pool in dataPool, or without dataPool'}
   seen: 'rpc error: code = InvalidArgument desc = empty datapool name to provision volume from'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go'
 - id: csi-empty-imagefeatures-parameter
   says: 'empty imageFeatures parameter'
   lasts: true
@@ -59,7 +59,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with layering in imageFeatures, or without imageFeatures'}
   seen: 'rpc error: code = InvalidArgument desc = empty imageFeatures parameter'
-  source: 'https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go'
+  source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go'
 - id: csi-empty-namespace-name-provision-volume
   says: 'empty namespace name to provision volume from'
   lasts: true
@@ -69,7 +69,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'without radosNamespace'}
   seen: 'rpc error: code = InvalidArgument desc = empty namespace name to provision volume from'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - id: csi-empty-pool-name-topologyconstrainedpools-provision
   says:
   - 'empty pool name or topologyConstrainedPools to provision volume'
@@ -94,7 +94,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'without volumeNamePrefix'}
   seen: 'rpc error: code = InvalidArgument desc = empty volume name prefix to provision volume from'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - id: csi-failed-parse-strconv-parseuint
   says: 'desc = failed to parse {field} {word}: strconv.ParseUint'
   lasts: true
@@ -104,7 +104,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with a plain number for {field}'}
   seen: 'rpc error: code = InvalidArgument desc = failed to parse objectSize 4M: strconv.ParseUint: parsing "4M": invalid syntax'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - id: csi-feature-requires-set
   says: 'feature {one} requires {other} to be set'
   means: 'imageFeatures of the StorageClass has {one} without {other}'
@@ -124,7 +124,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with {key} corrected in the file'}
   seen: 'failed to strip CSI Parameters of prefixed keys: found unknown parameter key "csi.storage.k8s.io/fs-type" with reserved namespace csi.storage.k8s.io/'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-fstype-specified-parameters-both
   says: 'fstype specified in parameters with both "fstype" and'
   means: 'the StorageClass names the file system twice, with the old parameter fstype and the new csi.storage.k8s.io/fstype'
@@ -133,7 +133,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'without the old parameter fstype'}
   seen: 'failed to provision volume with StorageClass "block": fstype specified in parameters with both "fstype" and "csi.storage.k8s.io/fstype" keys'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-generating-accessibility-requirements-no-available
   says: 'error generating accessibility requirements: no available topology found'
   means: 'topology is turned on for the driver, but no node says in which zone it is'
@@ -145,7 +145,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'or without topology, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'or without topology, from Rook 1.20'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error generating accessibility requirements: no available topology found'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/topology.go
 - id: csi-generating-accessibility-requirements-no-available-ceph-csi-3
   says: 'error generating accessibility requirements: no available topology found'
   if: ['CephCluster no spec']
@@ -209,7 +209,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'unless the volume was made by hand, with layering as imageFeatures'}
   seen: 'rpc error: code = InvalidArgument desc = missing required parameter imageFeatures'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.5/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.5.1/internal/rbd/controllerserver.go
 - id: csi-no-topology-key-found-node
   says: 'no topology key found for node {node_name}'
   means: 'topology is turned on for the driver, but no node plugin has reported a zone for node {node_name}'
@@ -219,7 +219,7 @@ messages:
   - {changes: 'kubectl label node {node_name} <label>=<value>', if: 'for each label that the driver uses'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then, for its node plugin there'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error generating accessibility requirements: no topology key found for node worker-1'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/release-6.3/pkg/controller/topology.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/topology.go
 - id: csi-none-topology-constrained-pools-matched-domainlabel
   says: 'none of the topology constrained pools matched {...}DomainLabel:{prefix}/{label} DomainValue:'
   lasts: true
@@ -249,7 +249,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if the zone of this node shall be allowed, with it in allowedTopologies'}
   seen: 'error generating accessibility requirements: selected node ''"worker-1"'' topology ''map[topology.rook-ceph.rbd.csi.ceph.com/zone:c]'' is not in allowed topologies: [map[topology.rook-ceph.rbd.csi.ceph.com/zone:a]]'
-  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go'
+  source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/topology.go'
 - id: csi-objectsize-not-power-2
   says: 'objectSize {size} is not power of 2'
   lasts: true
@@ -259,7 +259,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with objectSize "4194304" or without it'}
   seen: 'rpc error: code = InvalidArgument desc = objectSize 5000000 is not power of 2'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - id: csi-parse-json-encoded-topology-constrained-pools
   says: 'failed to parse JSON encoded topology constrained pools parameter'
   lasts: true
@@ -269,7 +269,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with valid JSON in topologyConstrainedPools'}
   seen: 'failed to parse JSON encoded topology constrained pools parameter ([ {"poolName":"zone-a" ]): invalid character'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/util/topology.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/topology.go
 - id: csi-pool-not-found-ceph-cluster
   says: 'pool ({pool}) not found in Ceph cluster'
   means: 'pool {pool}, named by the StorageClass, does not exist in Ceph'
@@ -290,7 +290,7 @@ messages:
   - {reads: 'kubectl get storageclass {class} -o yaml > {class}.yaml'}
   - {changes: 'kubectl replace --force -f {class}.yaml', if: 'if {value} is the wrong name, with a dataPool that exists'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-ec": rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-2, No such file or directory'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/image/CreateRequest.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/image/CreateRequest.cc
 - id: csi-provisioner-cannot-list-resource-nodes
   says: 'provisioner" cannot list resource "nodes"'
   if: ['CephCluster no spec']
@@ -339,20 +339,20 @@ messages:
   - {reads: 'kubectl get <kind> <class> -o yaml > groupclass.yaml', if: 'for the class of the group (volumegroupsnapshotclass or volumegroupreplicationclass)'}
   - {changes: 'kubectl replace --force -f groupclass.yaml', if: 'with the pool of the volumes in the parameters'}
   seen: 'rpc error: code = Internal desc = failed to create volume group "groupsnapshot-1-vg": required ''pool'' option missing in volume group parameters'
-  source: https://github.com/ceph/ceph-csi/blob/release-v3.12/internal/rbd/manager.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/manager.go
 - id: csi-source-pvc-storageclass-cannot-empty
   says: 'the source PVC ({claim}) storageclass cannot be empty'
   means: 'the claim copies {claim}, which names no StorageClass, so its volume was made by hand and not by the driver'
   cure: 'Such a volume cannot be cloned by a claim. Create an empty claim with a StorageClass, and copy the files with a pod that mounts both.'
   seen: 'failed to provision volume: error getting handle for DataSource Type PersistentVolumeClaim by Name data: the source PVC (data) storageclass cannot be empty'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-source-volume-pvc-handled-different-csi-driver
   says: 'the source volume {volume} for PVC {claim} is handled by a different CSI driver than requested by StorageClass {class}'
   means: 'the claim copies {claim}, whose volume belongs to another driver than StorageClass {class}, and a driver copies only its own volumes'
   cure: 'Name a StorageClass of the same driver in the new claim. To move data between drivers, create an empty claim and copy the files with a pod that mounts both.'
   look: ['PersistentVolume/{volume} spec.csi.driver', 'StorageClass/{class} provisioner']
   seen: 'the source volume pvc-1 for PVC shop/data is handled by a different CSI driver than requested by StorageClass rook-cephfs'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-storageclass-not-found
   says: 'storageClass "{class}" not found'
   means: 'StorageClass {class} of the claim does not exist'
@@ -368,7 +368,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with both stripeUnit and stripeCount, or with neither'}
   seen: 'rpc error: code = InvalidArgument desc = stripeCount must be specified when stripeUnit is specified'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - id: csi-stripeunit-must-specified-when-stripecount
   says: 'stripeUnit must be specified when stripeCount is specified'
   lasts: true
@@ -378,7 +378,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with both stripeUnit and stripeCount, or with neither'}
   seen: 'rpc error: code = InvalidArgument desc = stripeUnit must be specified when stripeCount is specified'
-  source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/controllerserver.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - id: csi-topologykeys-not-found-any-nodes
   says: 'topologyKeys {...} were not found on any nodes'
   lasts: true
@@ -391,4 +391,4 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'or without topology, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'or without topology, from Rook 1.20'}
   seen: 'W1223 10:00:00.000000 1 topology.go:341] topologyKeys [topology.rook-ceph.rbd.csi.ceph.com/zone] were not found on any nodes'
-  source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/topology.go
+  source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/topology.go

@@ -10,7 +10,7 @@ messages:
   - 'Configured to mount disk /dev/rbd0 as ext4 but current format is unknown data, probably partitions, things might break'
   - 'Configured to mount disk /dev/rbd0 as unknown data, probably partitions but current format is ext4, things might break'
   source:
-  - https://github.com/kubernetes/mount-utils/blob/release-1.36/mount_linux.go
+  - https://github.com/kubernetes/mount-utils/blob/v0.37.3/mount_linux.go
   - https://github.com/kubernetes/mount-utils/blob/v0.31.0/mount_linux.go
 - id: csi-devicepath-dev-mapper-could-not-parse-fs
   says: 'on devicePath /dev/mapper/{...}Could not parse fs info on given filesystem format'

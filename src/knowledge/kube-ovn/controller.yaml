@@ -20,7 +20,7 @@ messages:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set cni_conf.CNI_BIN_DIR=<folder>', if: 'with chart v1'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set cni.binaryDirectory=<folder>', if: 'with chart v2'}
   seen: 'cp: cannot create regular file ''/opt/cni/bin/loopback'': Read-only file system'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/dist/images/install-cni.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/install-cni.sh
 - id: kube-ovn-database-validation-error
   says: 'database {db} validation error ({count}):'
   lasts: true
@@ -52,7 +52,7 @@ messages:
   - {changes: 'kubectl -n kube-system patch configmap ovn-external-gw-config --type merge -p ''{"data":{"external-gw-nic":"<card>"}}''', if: 'with the card that is only for the gateway'}
   - {changes: 'kubectl -n kube-system patch configmap ovn-external-gw-config --type merge -p ''{"data":{"enable-external-gw":"false"}}''', if: 'or, to switch the gateway off'}
   seen: 'E0411 10:00:00.000000 1 gateway_linux.go:1690] external-gw-nic not configured in ovn-external-gw-config'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/yamls/ovn-external-gw-config.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/yamls/ovn-external-gw-config.yaml
 - id: kube-ovn-failed-probe-socket
   says: 'failed to probe the socket'
   in: [kube-ovn-controller]
@@ -84,7 +84,7 @@ messages:
   - {reads: 'helm -n kube-system get values kube-ovn -o yaml > kube-ovn-values.yaml'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> -f kube-ovn-values.yaml', if: 'with the corrected file'}
   seen: 'insecure cipher suite: TLS_RSA_WITH_RC4_128_SHA'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/metrics/server.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/metrics/server.go
 - id: kube-ovn-invalid-network-type
   says: 'invalid network type: {type}'
   lasts: true
@@ -103,7 +103,7 @@ messages:
   run:
   - {changes: 'kubectl edit ips.kubeovn.io {name}'}
   seen: 'ip db-0.shop v4IPAddress can not change'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/ip.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/ip.go
 - id: kube-ovn-leader-elect-lease-duration-must-greater
   says:
   - '--leader-elect-lease-duration must be greater than'
@@ -117,7 +117,7 @@ messages:
   seen:
   - 'failed to parse config: --leader-elect-lease-duration must be greater than --leader-elect-renew-deadline'
   - '--leader-elect-renew-deadline must be greater than --leader-elect-retry-period multiplied by 1.2'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/config.go
+  source: https://github.com/kubeovn/kube-ovn/blob/aa0776df053c78301d5a786f950439c57da1ae4e/pkg/controller/config.go
 - id: kube-ovn-leader-only-cluster-members-expected
   says: 'leader has only {count} cluster members, expected'
   releases: 'kube-ovn >=1.15.9, kube-ovn <=1.16.1'
@@ -166,7 +166,7 @@ messages:
   run:
   - {changes: 'kubectl delete <kind of the rule> <name>', if: 'for each rule that uses the address and is no longer needed'}
   seen: 'ovn eip eip-static is still being used by NAT rules: snat, waiting for them to be deleted'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/ovn_eip.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/ovn_eip.go
 - id: kube-ovn-still-use-finalizer-will-not-removed
   says: 'is still in use, finalizer will not be removed'
   means: a floating address is being deleted while rules still use it
@@ -203,4 +203,4 @@ messages:
   run:
   - {changes: 'kubectl edit <kind> <name>', if: 'for the object that holds the address'}
   seen: 'subnet cidr block FD00:10:16::/112 v6 ip address can not contain upper case'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go

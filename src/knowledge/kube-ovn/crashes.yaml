@@ -25,7 +25,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is well, one node at a time (its pods lose their network for a moment)'}
   seen: 'ovs-vswitchd is not ready (ovs-appctl failed)'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/start-cniserver.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-cniserver.sh
 - id: kube-ovn-pkg-controller-create-orupdate-crd
   says: kube-ovn/pkg/controller.(*Controller).createOrUpdateCrdEip
   releases: kube-ovn <1.13

@@ -49,7 +49,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if there is no backup to restore'}
   seen: cannot rejoin cluster from raft header file /etc/ovn/ovnnb_db.hdr without a remote address
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/start-db.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/start-db.sh
 - id: kube-ovn-chassis-not-found-node
   says: 'chassis {chassis} not found for node {node_name}'
   in: [kube-ovn-controller]
@@ -60,7 +60,7 @@ messages:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node_name}', if: 'if ovs-ovn of that node is Ready'}
   - {reads: 'kubectl ko sbctl show'}
   seen: 'chassis 6c6d9f5e-4f4e-4d6a-9a39-1b0f0a6a0c11 not found for node node-3'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/node.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/node.go
 - id: kube-ovn-chassis-not-registered-node-will-try-again
   says: 'chassis not registered for node {node_name}, will try again later'
   in: [kube-ovn-controller]
@@ -80,7 +80,7 @@ messages:
   run:
   - {reads: 'df -h /etc/origin/ovn; tail -n 20 /var/log/ovn/ovsdb-server-?b.log /var/log/ovn/ovn-northd.log', on: '{node}'}
   seen: 'ovn.go:210] CheckOvnIsAlive: ovn-northd is not alive'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/ovn_leader_checker/ovn.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ovn_leader_checker/ovn.go
 - id: kube-ovn-cluster-found-continue-clean-bootstrap
   says: 'cluster found; continue with clean bootstrap'
   lasts: true
@@ -90,7 +90,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if no other member has the old data'}
   seen: 'no reachable OVN_Northbound cluster found; continue with clean bootstrap'
-  source: 'https://github.com/kubeovn/kube-ovn/blob/master/dist/images/start-db.sh'
+  source: 'https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/start-db.sh'
 - id: kube-ovn-cluster-found-retrying-live-id-lookup
   says: 'cluster found, retrying live cluster ID lookup'
   means: 'this ovn-central starts without its database file, and no other member answers yet from which it could copy the data'
@@ -99,7 +99,7 @@ messages:
   run:
   - {changes: 'cp -a /etc/origin/ovn ~/ovn-$(date +%s)', on: 'a node of ovn-central', if: 'if no member has a database any more, at once on every control-plane node'}
   seen: 'no reachable nb cluster found, retrying live cluster ID lookup (3/7)'
-  source: 'https://github.com/kubeovn/kube-ovn/blob/master/dist/images/start-db.sh'
+  source: 'https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/start-db.sh'
 - id: kube-ovn-clustered-database-server-disconnected-cluster
   says: 'clustered database server is disconnected from cluster'
   means: this member of the OVN database has lost the majority of its partners
@@ -190,7 +190,7 @@ messages:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName=<node>', if: 'if it is missing (its pods lose their network for a moment)'}
   - {reads: 'kubectl ko sbctl show'}
   seen: 'error syncing node "node-3": exhausting all attempts, requeuing'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/node.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/node.go
 - id: kube-ovn-failed-connect-northd-leader
   says: 'failed to connect to northd leader {address}, err'
   in: ['ovn-central']
@@ -201,14 +201,14 @@ messages:
   run:
   - {reads: 'for port in 6641 6642 6643 6644; do nc -zv -w 3 {address} $port; done', on: '{node}'}
   seen: 'failed to connect to northd leader 192.168.10.11, err: dial tcp 192.168.10.11:6643: i/o timeout'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/ovn_leader_checker/ovn.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ovn_leader_checker/ovn.go
 - id: kube-ovn-failed-create-ovn-nb-client
   says: 'failed to create ovn nb client'
   means: kube-ovn-controller finds no OVN northbound database at start
   cure: 'Bring ovn-central to Ready and check that Service ovn-nb has an endpoint; port 6641 must be open between the control-plane nodes. If ENABLE_SSL was changed, all parts must have the same value. The controller then starts by itself.'
   look: ['Pods kube-system app=ovn-central']
   seen: 'failed to create ovn nb client: failed to connect to tcp:[10.0.0.1]:6641'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/controller.go
 - id: kube-ovn-failed-create-port-signal-alarm-clock
   says: 'failed to create port {port}: signal: alarm clock'
   restart_cures: true
@@ -234,7 +234,7 @@ messages:
   - {reads: 'kubectl ko nb status'}
   - {reads: 'kubectl ko sb status'}
   seen: failed to get sid from db file /etc/ovn/ovnsb_db.db
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/start-db.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-db.sh
 - id: kube-ovn-failed-patch-labels-pod
   says: 'failed to patch labels for pod'
   in: [ovn-central]
@@ -243,7 +243,7 @@ messages:
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values', if: 'for "forbidden", with Helm'}
   seen: 'ovn.go:530] failed to patch labels for pod kube-system/ovn-central-5c: pods "ovn-central-5c" is forbidden'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/ovn_leader_checker/ovn.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ovn_leader_checker/ovn.go
 - id: kube-ovn-failed-query-leader-info-ovsdb-server-database
   says: 'failed to query leader info from ovsdb-server {address} for database'
   in: ['ovn-central']
@@ -254,7 +254,7 @@ messages:
   run:
   - {reads: 'for port in 6641 6642 6643 6644; do nc -zv -w 3 {address} $port; done', on: '{node}'}
   seen: 'failed to query leader info from ovsdb-server 192.168.10.12 for database OVN_Northbound: timeout'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/ovn_leader_checker/ovn.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ovn_leader_checker/ovn.go
 - id: kube-ovn-failed-rejoin-cluster-server-id
   says: 'failed to rejoin {db} cluster {cluster_id} with server ID'
   lasts: true
@@ -278,7 +278,7 @@ messages:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ''MASTER_NODES=<addresses joined by \,>''', if: 'to go back to addresses, with chart v1'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ''masterNodes={<addresses>}''', if: 'with chart v2'}
   seen: ERROR! failed to resolve Kubernetes service address ovn-central-0.kube-system.svc to a FQDN
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/start-db.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/start-db.sh
 - id: kube-ovn-found-another-leader
   says: 'found another {db} leader at {address} for'
   means: 'two ovn-central pods both claim to lead the {db} database, so this one restarts'
@@ -289,7 +289,7 @@ messages:
   - {disrupts: 'kubectl -n kube-system delete pod <ovn-central pod of that node>', if: 'then'}
   - {reads: 'for pod in $(kubectl -n kube-system get pod -l app=ovn-central -o name); do echo $pod; kubectl -n kube-system exec $pod -c ovn-central -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound; done'}
   seen: 'found another ovn-nb leader at 10.0.0.12 for 3 consecutive observations, exiting process to restart'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/ovn_leader_checker/ovn.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ovn_leader_checker/ovn.go
 - id: kube-ovn-host-ip-not-env-node-ips
   says: 'host ip {ip} not in env NODE_IPS'
   means: 'ovn-central runs on node {ip}, which is not in its list of control-plane nodes'
@@ -300,7 +300,7 @@ messages:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ''masterNodes={<present addresses>,{ip}}''', if: 'with chart v2'}
   - {changes: 'kubectl label node {node} kube-ovn/role=master --overwrite', if: 'before install.sh is run again'}
   seen: 'ERROR! host ip 10.0.0.14 not in env NODE_IPS 10.0.0.11,10.0.0.12,10.0.0.13'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/start-db.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-db.sh
 - id: kube-ovn-illegal-instruction-core-dumped
   says: 'Illegal instruction{...}core dumped'
   in: [ovn-central, ovs-ovn, kube-ovn]
@@ -358,7 +358,7 @@ messages:
   - '100.64.0.5 network not ready after 9 ping, gw 100.64.0.1'
   source:
   - https://github.com/kubeovn/kube-ovn/issues/4730
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.12/pkg/daemon/ovs.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.12.35/pkg/daemon/ovs.go
 - id: kube-ovn-no-address-allocated-pod-provider-see
   says: 'no address allocated to pod {pod} provider {provider}, please see'
   means: 'kube-ovn-controller has given pod {pod} no address: it was down when the pod was created, does not reach the OVN database, or the subnet is full'
@@ -382,8 +382,8 @@ messages:
   - 'no chassis found for hostname "worker-3"'
   - 'no chassis found for hostname: worker-3'
   source:
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/pinger/ovn.go
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.13/pkg/pinger/ovn.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/pinger/ovn.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.13.15/pkg/pinger/ovn.go
 - id: kube-ovn-not-found-logical-router
   says: 'not found logical router "{router}"'
   means: 'the router of VPC {router} is missing in the OVN database: the VPC was deleted before its subnets, or the database was rebuilt'
@@ -393,7 +393,7 @@ messages:
   - {changes: 'kubectl apply -f <file of the vpc>', if: 'first, if Vpc {router} was deleted'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'once the Vpc exists'}
   seen: 'not found logical router "ovn-cluster"'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/ovs/ovn-nb-logical_router.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ovs/ovn-nb-logical_router.go
 - id: kube-ovn-not-found-logical-router-nat-type
   says: 'not found logical router {router} nat ''type'
   in: ['kube-ovn-controller']
@@ -445,7 +445,7 @@ messages:
   cure: 'Cure ovn-central first: its pods must be Ready, and Services ovn-nb and ovn-sb must each have one endpoint. The controller then starts by itself.'
   look: ['Pods kube-system app=ovn-central']
   seen: 'OVN database connection timeout after 5 attempts'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/controller.go
 - id: kube-ovn-ovn-database-echo
   says: 'OVN database echo {...} ({count}/{most})'
   weak: true
@@ -455,7 +455,7 @@ messages:
   - 'Pods kube-system app=ovn-central'
   - 'Deployment/ovn-central spec.template.spec.containers.*.resources.limits'
   seen: 'OVN database echo timeout (3/11) after 60s'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/controller.go
 - id: kube-ovn-ovn-db-file-corrupted-archive
   says:
   - 'ovn db file {file} is corrupted, archive it'
@@ -469,8 +469,8 @@ messages:
   - 'ovn db file /etc/ovn/ovnnb_db.db is corrupted, archive it.'
   - 'ovn db file /etc/ovn/ovnsb_db.db is corrupted, mv it away.'
   source:
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.16/dist/images/start-db.sh
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.14/dist/images/start-db.sh
+  - https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-db.sh
+  - https://github.com/kubeovn/kube-ovn/blob/v1.14.41/dist/images/start-db.sh
 - id: kube-ovn-ovn-db-file-exists-more-than-120s
   says: 'ovn db file {file} exists for more than 120s'
   lasts: true
@@ -482,14 +482,14 @@ messages:
   - {reads: 'kubectl ko nb status'}
   - {reads: 'kubectl ko sb status'}
   seen: ovn db file /etc/ovn/ovnnb_db.db exists for more than 120s, remove it.
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/start-db.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-db.sh
 - id: kube-ovn-ovn-monitor-failed-reconnect-db-socket-finally
   says: 'ovn-monitor failed to reconnect db socket finally'
   means: 'kube-ovn-monitor runs on a node where no ovn-central pod runs, and finds no database there'
   cure: 'Bring the ovn-central pod of that node to Ready. The pod only collects measurements: the network of the other pods does not depend on it.'
   look: ['Pods kube-system app=ovn-central']
   seen: 'worker-1: ovn-monitor failed to reconnect db socket finally'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/ovnmonitor/exporter.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ovnmonitor/exporter.go
 - id: kube-ovn-ovn-nbctl-command-error-ms
   says: 'ovn-nbctl command error: ovn-nbctl {...} in {ms>50000}ms'
   weak: true
@@ -511,7 +511,7 @@ messages:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values', if: 'if one is missing, with Helm'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once both have an address'}
   seen: '/kube-ovn/start-ovs.sh: line 128: OVN_SB_SERVICE_HOST: unbound variable'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/dist/images/start-ovs.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-ovs.sh
 - id: kube-ovn-ovs-db-inactivity-timeout-value-should-greater
   says: OVS DB inactivity timeout value should be greater than reconnect timeout value
   lasts: true
@@ -521,7 +521,7 @@ messages:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.OVSDB_CON_TIMEOUT=3 --set func.OVSDB_INACTIVITY_TIMEOUT=10', if: 'with chart v1, for the defaults'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm'}
   seen: '"failed to parse config" err="OVS DB inactivity timeout value should be greater than reconnect timeout value"'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/config.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/config.go
 - id: kube-ovn-pkg-controller-gc-chassis
   says: 'kube-ovn/pkg/controller.(*Controller).gcChassis'
   releases: 'kube-ovn <1.15.14'
@@ -555,8 +555,8 @@ messages:
   - '2 ports not exist in ovn-sb-bindings: web-0.default, web-1.default'
   - '2 port [db-0.shop web-1.shop] not exist in sb-bindings'
   source:
-  - https://github.com/kubeovn/kube-ovn/blob/master/pkg/pinger/ovn.go
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.12/pkg/pinger/ovn.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/pinger/ovn.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.12.35/pkg/pinger/ovn.go
 - id: kube-ovn-set-contains-duplicate
   says: 'set contains duplicate'
   in: [kube-ovn-controller]
@@ -579,7 +579,7 @@ messages:
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, to take the chart that belongs to the image'}
   seen: '/kube-ovn/start-controller.sh: line 7: KUBE_OVN_PORT: unbound variable'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/dist/images/start-controller.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-controller.sh
 - id: kube-ovn-starting-election-timeout
   says: 'starting election (timeout)'
   in: [ovn-central, ovsdb-server]
@@ -602,7 +602,7 @@ messages:
   - {disrupts: 'kubectl ko sb kick <server id>', if: 'and, with its id in the southbound database'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'then, while the others have a leader'}
   seen: 'sb health check failed: stuck in joining state'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/ovn-healthcheck.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/ovn-healthcheck.sh
 - id: kube-ovn-transaction-causes-multiple-rows-table-identical
   says: 'Transaction causes multiple rows in "{table}" table to have identical values'
   means: 'a client of the OVN database tries to add a row that already exists in table {table}; its picture of the database is stale'

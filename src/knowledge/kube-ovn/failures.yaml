@@ -19,7 +19,7 @@ failures:
   run:
   - {changes: 'kubectl -n {object_ns} edit {object_kind}/{object}', if: 'unless a chart makes it'}
   seen: ERROR! host ip 10.0.0.14 not in env NODE_IPS 10.0.0.11,10.0.0.12,10.0.0.13
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/start-db.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-db.sh
 - id: kube-ovn-ovn-database-inconsistent-data
   step: ovn-database
   says: ['inconsistent data']
@@ -39,7 +39,7 @@ failures:
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'}
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl ovsdb-server/get-db-storage-status OVN_Southbound'}
   seen: failed to fix database file /etc/ovn/ovnnb_db.db, rebuild it.
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.14/dist/images/start-db.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.14.41/dist/images/start-db.sh
 - id: kube-ovn-ovn-database-attempts-truncate-log
   step: ovn-database
   says: ['attempts to truncate log from', 'detected database corruption for file', 'is corrupted, mv it away', 'is corrupted, archive it', 'failed to get server ID from db file']
@@ -59,4 +59,4 @@ failures:
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'}
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl ovsdb-server/get-db-storage-status OVN_Southbound'}
   seen: 'sb health check failed: stuck in joining state'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/ovn-healthcheck.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/ovn-healthcheck.sh

@@ -7,7 +7,7 @@ messages:
   run:
   - {changes: 'kubectl delete ips.kubeovn.io {name}', if: 'only if its pod is gone for good'}
   seen: 'admission webhook "validating-kube-ovn" denied the request: annotation static-ip 10.16.0.9 is conflict with ip crd db-0.shop, ip 10.16.0.9'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/webhook/static_ip.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/webhook/static_ip.go
 - id: kube-ovn-error-parsing-actions-syntax
   says: 'error parsing actions "{...}": Syntax error at'
   lasts: true
@@ -48,8 +48,8 @@ messages:
   - 'configure nic eth0 for pod web-0/default failed: failed to create veth for operation not supported'
   - 'plugin type="bridge" failed (add): failed to make veth pair: operation not supported'
   source:
-  - https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ovs_linux.go
-  - https://github.com/containernetworking/plugins/blob/main/pkg/ip/link_linux.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
+  - https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/link_linux.go
 - id: kube-ovn-get-ip-crd-ips-kubeovn-not-found
   says: 'failed to get ip crd for {ip}, ips.kubeovn.io "{record}" not found'
   lasts: true
@@ -81,8 +81,8 @@ messages:
   - 'admission webhook "pod-ip-validating.kube-ovn.io" denied the request: ippool "storage" not found'
   - 'failed to get ippool web: ippool.kubeovn.io "web" not found'
   source:
-  - https://github.com/kubeovn/kube-ovn/blob/master/pkg/webhook/static_ip.go
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/pod.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/webhook/static_ip.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/pod.go
 - id: kube-ovn-no-nodes-found-label-check-your
   says: 'No nodes found with label ''{label}''. Please check your'
   lasts: true
@@ -131,7 +131,7 @@ messages:
   - {reads: 'helm -n kube-system get values kube-ovn --all | grep OVN_CENTRAL_MODE', if: 'to see the former OVN_CENTRAL_MODE'}
   - {changes: 'kubectl ko nb backup', if: 'before a change that is meant'}
   seen: 'Refusing to switch OVN_CENTRAL_MODE in place from raft (hostPath) to single (PVC). The new render would start ovn-central against an empty PVC and lose live OVN state.'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/central-deploy.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/charts/kube-ovn/templates/central-deploy.yaml
 - id: kube-ovn-server-could-not-find-requested-resource-get
   says: 'the server could not find the requested resource (get {resource}.kubeovn.io)'
   in: [kube-ovn-controller, kube-ovn-cni, cni-server]

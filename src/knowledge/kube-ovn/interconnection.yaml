@@ -52,4 +52,4 @@ messages:
   run:
   - {changes: 'kubectl -n kube-system patch configmap ovn-ic-config --type merge -p ''{"data":{"az-name":"<name>"}}''', if: 'in one of the two clusters'}
   seen: 'two same-name chassises in one db is insane'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/ovs/ovn-ic-sbctl.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ovs/ovn-ic-sbctl.go

@@ -30,7 +30,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
   seen: 'validate pod default/web-0 failed: 10.16.255.255 is the broadcast ip in cidr 10.16.0.0/16'
-  source: 'https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/validator.go'
+  source: 'https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go'
 - id: kube-ovn-conflict-v4-cidr
   says: '{cidr} conflict with v4 {...} cidr'
   in: [kube-ovn, Subnet, ValidateLogicalSwitchFailed]
@@ -40,7 +40,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: '169.254.10.0/24 conflict with v4 link local cidr 169.254.0.0/16'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/net.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/net.go
 - id: kube-ovn-conflict-v6-cidr
   says: '{cidr} conflict with v6 {...} cidr'
   in: ['kube-ovn', 'Subnet', 'ValidateLogicalSwitchFailed']
@@ -50,7 +50,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: 'fe80:1::/64 conflict with v6 link local cidr fe80::/10'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/net.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/net.go
 - id: kube-ovn-count-ip-addresses-gateways-mismatch
   says: 'the count of ip addresses and gateways mismatch'
   means: 'the pod has addresses of both IPv4 and IPv6, but its subnet has only one gateway'
@@ -60,7 +60,7 @@ messages:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   - {disrupts: 'kubectl -n <namespace> delete pod <the waiting pod>', if: 'then'}
   seen: 'the count of ip addresses and gateways mismatch: ips "10.16.0.5/16,fd00::5/64", gateways "10.16.0.1"'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-dual-subnet-invalid-gw
   says: 'dual subnet {subnet} invalid gw {gateway}'
   lasts: true
@@ -70,7 +70,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: 'dual subnet storage invalid gw 10.16.0.1'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/ipam/ipam.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/ipam.go
 - id: kube-ovn-excludeips-not-valid-ip-range
   says: '{range} in excludeIps is not a valid ip range'
   lasts: true
@@ -80,7 +80,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: '10.16.0.10-10.16.0.20 in excludeIps is not a valid ip range'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-failed-add-server-socket-required-cni-conf
   says: 'failed (add){...}server_socket is required in cni.conf'
   lasts: true
@@ -90,7 +90,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'plugin type="kube-ovn" failed (add): Invalid Configuration; server_socket is required in cni.conf, &{NetConf:{CNIVersion:0.3.0 Name:public-net Type:macvlan'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.15/cmd/cni/cni.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.15.24/cmd/cni/cni.go
 - id: kube-ovn-failed-alloc-static-ip-addrs-node-addressoutofrange
   says: 'failed to alloc static ip addrs for node {node_name}: {...}AddressOutOfRange'
   in: [kube-ovn-controller]
@@ -123,7 +123,7 @@ messages:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'once the interface has its address'}
   - {reads: 'ip -br addr', on: '{node}'}
   seen: 'iface bond1 has no ip address'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/controller_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/controller_linux.go
 - id: kube-ovn-iface-no-valid-ip-address
   says: 'iface {iface} has no valid IP address'
   means: 'interface {iface}, which carries the tunnels of Kube-OVN, has no address on this node'
@@ -132,7 +132,7 @@ messages:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'once the interface has its address'}
   - {reads: 'ip -br addr', on: '{node}'}
   seen: 'iface bond0.20 has no valid IP address'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/config.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go
 - id: kube-ovn-install-cni-sh-line-pod-ips-unbound
   says: 'install-cni.sh: line {line}: POD_IPS: unbound variable'
   weak: true
@@ -144,7 +144,7 @@ messages:
   - {changes: 'echo net.ipv4.ip_forward=1 > /etc/sysctl.d/99-ip-forward.conf && sysctl -p /etc/sysctl.d/99-ip-forward.conf', on: '{node}'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'for good, with Helm'}
   seen: '/kube-ovn/install-cni.sh: line 9: POD_IPS: unbound variable'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/dist/images/install-cni.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/install-cni.sh
 - id: kube-ovn-invalid-encap-ip-network
   says: 'invalid encap IP "{ip}" for network "{network}"'
   in: ['kube-ovn-cni', 'cni-server']
@@ -156,7 +156,7 @@ messages:
   - {changes: 'kubectl edit node {node}'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'then'}
   seen: 'invalid encap IP "10.0.5.11/24" for network "storage"'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/config.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go
 - id: kube-ovn-invalid-exclude-ip-range-start-should-smaller
   says: 'invalid exclude ip range {range}, start ip {start} should smaller than end'
   in: ['kube-ovn-controller']
@@ -167,7 +167,7 @@ messages:
   - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'for the Subnet that excludes {range}'}
   - {disrupts: 'kubectl -n <namespace> delete pod <name>', if: 'then for each pod with an address of that range'}
   seen: 'invalid exclude ip range 10.16.0.20..10.16.0.10, start ip 10.16.0.20 should smaller than end 10.16.0.10'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/net.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/net.go
 - id: kube-ovn-invalid-ip-address
   says: 'invalid IP address "{range}"'
   in: ['IPPool', 'UpdateIPAMFailed', 'ReconcileAddressSetFailed']
@@ -177,7 +177,7 @@ messages:
   run:
   - {changes: 'kubectl edit ippools.kubeovn.io <name>', if: 'for the pool with {range}'}
   seen: 'Warning UpdateIPAMFailed invalid IP address "10.16.0.10-10.16.0.20"'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/ipam/ip.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/ip.go
 - id: kube-ovn-invalid-ip-range-greater
   says: 'invalid ip range "{range}": {first} is greater than {last}'
   lasts: true
@@ -187,7 +187,7 @@ messages:
   - {changes: 'kubectl edit ippools.kubeovn.io <name>', if: 'if the range is that of a pool'}
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if it stands in excludeIps'}
   seen: 'invalid ip range "10.16.0.20..10.16.0.10": 10.16.0.20 is greater than 10.16.0.10'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/ipam/ip_range_list.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/ip_range_list.go
 - id: kube-ovn-invalid-node-local-dns-ip
   says:
   - 'invalid node local dns ip: "{ip}"'
@@ -203,8 +203,8 @@ messages:
   - 'invalid node local dns ip: "169.254.25.10/32"'
   - 'node dns ip 169.254.25.10/32 is not valid ip'
   source:
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/net.go
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.12/pkg/util/net.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/net.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.12.35/pkg/util/net.go
 - id: kube-ovn-invalid-route-gateway
   says: 'invalid route gateway {gateway}'
   in: ['kube-ovn-cni', 'cni-server']
@@ -214,7 +214,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'for the pod with that route'}
   seen: 'invalid route gateway 10.16.0.254/16'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-ip-address-mask-should-singlestack
   says: 'ip address with mask, ip {ip} should be singlestack'
   in: ['kube-ovn-cni', 'cni-server', 'pod', 'FailedCreatePodSandBox', 'PodNetworkConfigureFailed', 'rook', 'csi']
@@ -225,7 +225,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <name>', if: 'for the pod that waits, Ceph daemons one after another'}
   seen: 'request ip return 500 failed to get ip address with mask, ip 10.16.0.21,fd00:10:16::15 should be singlestack'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/net.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/net.go
 - id: kube-ovn-ip-allocated
   says: 'ip {ip} has been allocated to [{holder}]'
   in: ['kube-ovn-controller']
@@ -235,7 +235,7 @@ messages:
   - {changes: 'kubectl delete ips.kubeovn.io <its ip object>', if: 'only if {holder} no longer exists'}
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'otherwise, to give one of the two another address'}
   seen: 'ip 10.16.0.9 has been allocated to [shop/db-0]'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/ipam/subnet.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-ip-conflicts-subnet-gateway
   says: 'ip {ip} conflicts with subnet gateway'
   lasts: true
@@ -255,7 +255,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: 'ip 10.16.0.10-10.16.0.20 in excludeIps is not a valid address'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-ip-externalegressgateway-not-valid-address
   says: 'IP {ip} in externalEgressGateway is not a valid address'
   lasts: true
@@ -265,7 +265,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: 'IP 192.168.0.254/24 in externalEgressGateway is not a valid address'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-ip-out-range
   says: 'ip {ip} is out of range'
   in: ['kube-ovn-controller']
@@ -275,7 +275,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'for the pod that asks for {ip}'}
   seen: 'subnet.go:485] ip 10.17.0.9 is out of range'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/ipam/subnet.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-ippool-conflict-ips
   says: 'ippool {pool} has conflict IPs with ippool {other}:'
   means: 'the IPPools {pool} and {other} share addresses'
@@ -284,7 +284,7 @@ messages:
   - {changes: 'kubectl edit ippools.kubeovn.io {pool}', if: 'for one of the two'}
   - {changes: 'kubectl edit ippools.kubeovn.io {other}', if: 'or'}
   seen: 'ippool storage has conflict IPs with ippool web: 10.16.0.10-10.16.0.20 '
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/ipam/subnet.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-ips-kubeovn-forbidden-cannot-set-blockownerdeletion
   says: 'ips.kubeovn.io "{ip_name}" is forbidden: cannot set blockOwnerDeletion'
   releases: 'kube-ovn >=1.14.30, kube-ovn <1.14.34'
@@ -312,7 +312,7 @@ messages:
   cure: 'The kubelet tries again by itself. If all pods of the node fail, look for packets that come back to their sender on the physical network, and for an overloaded ovs-vswitchd.'
   look: ['Pods kube-system app=ovs']
   seen: 'failed to find non-link-local IPv6 addresses in preferred state on interface eth0 after 20 retries'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.13/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.13.15/pkg/daemon/ovs_linux.go
 - id: kube-ovn-load-config-net-attach-def-loaddelegatenetconf
   says: 'failed to load config of net-attach-def {nad}, LoadDelegateNetConf: error unmarshalling delegate config: unexpected end of JSON input'
   in: [kube-ovn-controller]
@@ -356,7 +356,7 @@ messages:
   - {changes: 'kubectl delete ips.kubeovn.io <its ip object>', if: 'if {pod} no longer exists'}
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'otherwise, to give one of the two another address'}
   seen: 'mac 00:00:00:53:6B:B6 has been allocated to pod test/web-0'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/ipam/subnet.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-mixed-ipv4-ipv6-addresses-not-supported-ovn
   says: 'mixed IPv4 and IPv6 addresses are not supported in OVN address set'
   in: [kube-ovn-controller]
@@ -367,7 +367,7 @@ messages:
   - {changes: 'kubectl patch ippools.kubeovn.io <name> --type merge -p ''{"spec":{"enableAddressSet":false}}''', if: 'if no rule needs the address set'}
   - {changes: 'kubectl edit ippools.kubeovn.io <name>', if: 'otherwise, to leave one family in it and make a second pool for the other'}
   seen: 'failed to build address set entries for ippool dual: mixed IPv4 and IPv6 addresses are not supported in OVN address set'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/ippool.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/ippool.go
 - id: kube-ovn-namespace-network-annotations-empty
   says: 'namespace {namespace} network annotations is empty'
   means: 'kube-ovn-controller has not yet told the namespace {namespace} which subnet it uses, so its pods get no address'
@@ -386,7 +386,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
   seen: 'ValidatePodNetworkFailed: 10.16.0.0 is the network number ip in cidr 10.16.0.0/16'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-no-free-v4-ip-pool
   says: 'no free v4 ip in ip pool {pool}'
   in: ['kube-ovn-controller']
@@ -396,7 +396,7 @@ messages:
   run:
   - {changes: 'kubectl edit ippools.kubeovn.io {pool}'}
   seen: 'no free v4 ip in ip pool storage-pool'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/ipam/subnet.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-no-free-v6-ip-pool
   says: 'no free v6 ip in ip pool {pool}'
   in: ['kube-ovn-controller']
@@ -406,7 +406,7 @@ messages:
   run:
   - {changes: 'kubectl edit ippools.kubeovn.io {pool}'}
   seen: 'no free v6 ip in ip pool storage-pool'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/ipam/subnet.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-no-ip-pool-subnet
   says: 'no ip pool {pool} in subnet {subnet}'
   in: ['kube-ovn-controller']
@@ -417,7 +417,7 @@ messages:
   - {changes: 'kubectl edit ippools.kubeovn.io {pool}', if: 'if subnet or namespaces of the pool are wrong'}
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'if the annotation of the pod is'}
   seen: 'no ip pool storage-pool in subnet ovn-default'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/ipam/subnet.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-noavailable-address
   says: 'NoAvailableAddress'
   means: the subnet or IPPool of the pod has no free address, or the fixed address it asks for does not belong to it
@@ -471,7 +471,7 @@ messages:
   cure: 'Bring the kube-ovn-cni pod and kube-ovn-controller to Running; the controller then writes the annotation ovn.kubernetes.io/ip_address on the node. If the join Subnet is full, widen it.'
   look: ['Pods kube-system app=kube-ovn-controller', 'Subnet/join status.v4availableIPs']
   seen: 'stage=reconcileRouteSubnets error=node has no tunnel ip annotation'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/pod.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/pod.go
 - id: kube-ovn-not-cidr
   says: '{ip} not in cidr {cidr}'
   in: [ValidatePodNetworkFailed, kube-ovn, Pod]
@@ -485,7 +485,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
   seen: 'Warning ValidatePodNetworkFailed 10.1.1.1 not in cidr 10.16.0.0/16'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-oomkilled-in-kube-ovn-controller
   says: OOMKilled
   in: [kube-ovn-controller]
@@ -507,7 +507,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
   seen: '10.16.0.15/16 in ovn.kubernetes.io/ip_pool is not a valid address'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-pkg-ipam-subnet-get-static
   says: 'kube-ovn/pkg/ipam.(*Subnet).GetStaticAddress'
   releases: 'kube-ovn <1.12.12'
@@ -526,7 +526,7 @@ messages:
   run:
   - {changes: 'kubectl patch ips.kubeovn.io <name> --type merge -p ''{"spec":{"podType":null}}''', if: 'to leave podType empty'}
   seen: 'podType Deployment is not supported'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/ip.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/ip.go
 - id: kube-ovn-range-mixes-ipv4-ipv6-addresses
   says: 'range "{range}" mixes IPv4 and IPv6 addresses'
   lasts: true
@@ -535,7 +535,7 @@ messages:
   run:
   - {changes: 'kubectl edit ippools.kubeovn.io <name>', if: 'for the pool with {range}'}
   seen: 'range "10.16.0.10..fd00::20" mixes IPv4 and IPv6 addresses'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/ippool.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/ippool.go
 - id: kube-ovn-range-start-greater-than-end
   says: 'range "{range}" start is greater than end'
   lasts: true
@@ -544,7 +544,7 @@ messages:
   run:
   - {changes: 'kubectl edit ippools.kubeovn.io <name>', if: 'for the pool with {range}'}
   seen: 'invalid IP pool: range "10.16.0.20..10.16.0.10" start is greater than end'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/ippool.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/ippool.go
 - id: kube-ovn-requested-ip-family-does-not-match-subnet
   says: 'requested ip family {family} does not match subnet {subnet} protocol {protocol}'
   means: 'the pod asks for {family} addresses only, and subnet {subnet} has {protocol}'
@@ -552,7 +552,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
   seen: 'requested ip family IPv6 does not match subnet ovn-default protocol IPv4'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/pod.go
+  source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/pkg/controller/pod.go
 - id: kube-ovn-static-address-assigned
   says: 'static address {ip} for {pod} has been assigned'
   means: 'the fixed address {ip} of pod {pod} still belongs to another pod in the books of kube-ovn-controller, often to one that was deleted while the controller was away'
@@ -569,7 +569,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
   seen: 'static MAC 00:00:00:3a:1c:02 conflicts with gateway MAC'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/ipam/subnet.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-subnet-cidr-invalid
   says: 'subnet {subnet} cidr {cidr} is invalid'
   unless: 'is invalid, due to'
@@ -580,7 +580,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: 'failed to format subnet storage, subnet storage cidr 10.20.0.0/33 is invalid'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/subnet.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/subnet.go
 - id: kube-ovn-subnet-cidr-invalid-due
   says: 'subnet {subnet} cidr {cidr} is invalid, due to'
   lasts: true
@@ -590,7 +590,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: 'subnet storage cidr 10.16.0.0.0/16 is invalid, due to invalid CIDR address: 10.16.0.0.0/16'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-subnet-cidr-mask-invalid-due
   says: 'subnet {subnet} cidr {cidr} mask is invalid, due to'
   lasts: true
@@ -610,7 +610,7 @@ messages:
   run:
   - {changes: 'kubectl patch ippools.kubeovn.io <name> --type merge -p ''{"spec":{"subnet":"<subnet>"}}''', if: 'if the pool names the wrong Subnet'}
   seen: 'failed to add/update ippool web with IPs [10.16.0.10..10.16.0.20] in subnet web: subnet web does not exist in IPAM'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/ipam/ipam.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/ipam.go
 - id: kube-ovn-subnet-does-not-support-ipv4
   says: 'subnet {subnet} does not support ipv4'
   lasts: true
@@ -621,4 +621,4 @@ messages:
   - {changes: 'kubectl edit iptables-eips.kubeovn.io <name>', if: 'to correct externalSubnet'}
   - {changes: 'kubectl edit vpc-nat-gateways.kubeovn.io <name>', if: 'and externalSubnets'}
   seen: 'subnet ovn-vpc-external-network does not support ipv4'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/vpc_nat_gw_eip.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/vpc_nat_gw_eip.go

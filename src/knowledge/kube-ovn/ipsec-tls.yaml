@@ -32,7 +32,7 @@ messages:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is well, one node at a time (its pods lose their network for a moment)'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'once ovs-ovn is Ready'}
   seen: 'ovs system-id is not set or is empty'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ipsec.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ipsec.go
 - id: kube-ovn-secret-kube-ovn-tls-not-found
   says: 'secret "kube-ovn-tls" not found'
   means: SSL is switched on for Kube-OVN, but the secret with its certificates does not exist
@@ -51,7 +51,7 @@ messages:
   - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem --dry-run=client -o yaml | kubectl apply -f -', if: 'with the files that generate-ssl.sh made for this cluster'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then'}
   seen: 'kube-ovn TLS file /var/run/tls/cert is missing or empty'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/kube-ovn-tls-reload.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/kube-ovn-tls-reload.sh
 - id: kube-ovn-tls-handshake-timeout
   says: 'TLS handshake timeout'
   if: ['Node status.nodeInfo.kernelVersion has 4.18.0-372.9.1.el8', 'DaemonSet/ovs-ovn metadata.name']
@@ -68,7 +68,7 @@ messages:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.TLS_MIN_VERSION= --set networking.TLS_MAX_VERSION=', if: 'with chart v1, to leave both out'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.tlsMinVersion= --set networking.tlsMaxVersion=', if: 'with chart v2'}
   seen: 'TLS_MIN_VERSION (TLS13) must be less than or equal to TLS_MAX_VERSION (TLS12)'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/ovn-db-ssl-options.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/ovn-db-ssl-options.sh
 - id: kube-ovn-unsupported-tls-cipher-suite
   says: 'unsupported TLS cipher suite: {suite}'
   lasts: true
@@ -78,7 +78,7 @@ messages:
   - {reads: 'helm -n kube-system get values kube-ovn -o yaml > kube-ovn-values.yaml'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> -f kube-ovn-values.yaml', if: 'with the corrected file'}
   seen: 'invalid cipher suite ECDHE-RSA-AES256-GCM-SHA384: unsupported TLS cipher suite: ECDHE-RSA-AES256-GCM-SHA384'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/metrics/server.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/metrics/server.go
 - id: kube-ovn-unsupported-tls-version
   says: 'unsupported TLS version: {version}'
   lasts: true
@@ -88,4 +88,4 @@ messages:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.TLS_MIN_VERSION=TLS12 --set networking.TLS_MAX_VERSION=TLS13', if: 'with chart v1'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.tlsMinVersion=TLS12 --set networking.tlsMaxVersion=TLS13', if: 'with chart v2'}
   seen: 'unsupported TLS version: 1.4'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/metrics/server.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/metrics/server.go

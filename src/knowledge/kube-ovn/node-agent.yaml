@@ -61,7 +61,7 @@ messages:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'then'}
   - {reads: 'ip -br addr', on: '{node}'}
   seen: 'failed to get interface by IP 192.168.10.13: failed to find interface by address 192.168.10.13'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/config_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config_linux.go
 - id: kube-ovn-failed-mv-cni-config-file
   says: 'failed to mv cni config file'
   in: [kube-ovn-cni]
@@ -74,7 +74,7 @@ messages:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'if the disk was full, once it has room'}
   - {reads: 'df -h /etc/cni/net.d', on: '{node}'}
   seen: '"failed to mv cni config file" err="open /etc/cni/net.d/01-kube-ovn.conflist: read-only file system"'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/cmd/daemon/cniserver.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/cmd/daemon/cniserver.go
 - id: kube-ovn-failed-parse-node-networks-annotation
   says: 'failed to parse node networks annotation'
   lasts: true
@@ -85,7 +85,7 @@ messages:
   - {changes: 'kubectl edit node {node}'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'then'}
   seen: 'failed to parse node networks annotation "storage=10.0.5.11": invalid character ''s'' looking for beginning of value'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/config.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go
 - id: kube-ovn-failed-ping-ovn0-gateway-node-lost-ipv6
   says: failed to ping ovn0 gateway
   if: ['Subnet/join spec.protocol = Dual']
@@ -108,7 +108,7 @@ messages:
   - {changes: 'ip addr add <address> dev <card>', on: '{node}', if: 'then, with the address and its length'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'then'}
   seen: 'failed to replace address "fd00:10::11/64" on OVS bridge br-storage: permission denied'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-failed-run-pinger-destination-operation-not-permitted
   says: 'failed to run pinger for destination {ip}: {...}operation not permitted'
   in: [kube-ovn-controller]
@@ -130,7 +130,7 @@ messages:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'then'}
   - {reads: 'ip -d link show {target}', on: '{node}'}
   seen: 'failed to set name of link eth1 to br-storage: file exists'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/init_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/init_linux.go
 - id: kube-ovn-geneve-requires-ipv6
   says: 'geneve requires ipv6'
   means: IPv6 is switched off in the kernel of this node, and its old kernel cannot make Geneve tunnels without it
@@ -139,7 +139,7 @@ messages:
   run:
   - {reads: 'cat /proc/cmdline', on: '{node}'}
   seen: 'geneve requires ipv6, please add ipv6.disable=0 to kernel follow the instruction below:'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/start-ovs.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-ovs.sh
 - id: kube-ovn-index-deletion-too-big
   says: 'Index of deletion too big'
   in: [kube-ovn-cni, cni-server]
@@ -160,14 +160,14 @@ messages:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ''agent.interface=<pattern>''', if: 'with chart v2'}
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-ovn-cni', if: 'without Helm, to correct --iface'}
   seen: 'Invalid interface regex *eth0'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/config.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go
 - id: kube-ovn-kernel-version-3-10-0-862-nat
   says: 'kernel version 3.10.0-862 has a nat related bug'
   means: the kernel of this node has a known fault in address translation, and Kube-OVN refuses to start on it
   cure: 'Upgrade the kernel of the node to 3.10.0-898 or later and reboot it.'
   look: ['Node status.nodeInfo.kernelVersion']
   seen: 'kernel version 3.10.0-862 has a nat related bug that will affect ovs function, please update to a version greater than 3.10.0-898'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/start-ovs.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-ovs.sh
 - id: kube-ovn-mkdir-etc-origin-read-only-file-system
   says: 'mkdir /etc/origin: read-only file system'
   lasts: true
@@ -188,7 +188,7 @@ messages:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set agent.interface=<interface>', if: 'with chart v2'}
   - {reads: 'ip -br addr', on: '{node}'}
   seen: 'network interface eth1 not exist'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/config.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go
 - id: kube-ovn-no-ovn0-address-node-check-kube-ovn
   says: 'no ovn0 address for node {node_name}, please check kube-ovn-controller'
   means: 'kube-ovn-controller has not given node {node_name} an address in the join network yet'
@@ -216,7 +216,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if only this node is hit (its pods lose their network for a moment)'}
   seen: 'NetworkUnavailable True JoinSubnetGatewayUnreachable ping check to gateway ip 100.64.0.1 failed'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-writing-opt-cni-bin-no-space-left
   says: 'error writing ''/opt/cni/bin/{file}'': No space left on device'
   lasts: true
@@ -227,4 +227,4 @@ messages:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if unused images can be pulled again'}
   - {reads: 'df -h /opt/cni/bin', on: '{node}'}
   seen: 'cp: error writing ''/opt/cni/bin/kube-ovn'': No space left on device'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/dist/images/install-cni.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/install-cni.sh

@@ -8,7 +8,7 @@ objects:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'with chart v1'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'with chart v2'}
   - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the files that generate-ssl.sh makes'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-tls-secret.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-tls-secret.yaml
 - id: kube-ovn-object-service-ovn-nb
   object: Service ovn-nb
   made_by: the chart or install.sh of Kube-OVN
@@ -16,7 +16,7 @@ objects:
   cure: 'Apply the chart or manifest of the release again. If the service has no endpoint, cure ovn-central instead.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/nb-svc.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/nb-svc.yaml
 - id: kube-ovn-object-service-ovn-sb
   object: Service ovn-sb
   made_by: the chart or install.sh of Kube-OVN
@@ -24,7 +24,7 @@ objects:
   cure: 'Apply the chart or manifest of the release again. If the service has no endpoint, cure ovn-central instead.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/sb-svc.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/sb-svc.yaml
 - id: kube-ovn-object-service-ovn-northd
   object: Service ovn-northd
   made_by: the chart or install.sh of Kube-OVN
@@ -32,7 +32,7 @@ objects:
   cure: 'Apply the chart or manifest of the release again. If the service has no endpoint, cure ovn-central instead.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/northd-svc.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/northd-svc.yaml
 - id: kube-ovn-object-serviceaccount-ovn
   object: ServiceAccount ovn
   made_by: the chart or install.sh of Kube-OVN
@@ -40,7 +40,7 @@ objects:
   cure: 'Apply the chart or manifest of the release again.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-sa.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
 - id: kube-ovn-object-serviceaccount-ovn-ovs
   object: ServiceAccount ovn-ovs
   made_by: the chart or install.sh of Kube-OVN, from 1.12 on
@@ -48,7 +48,7 @@ objects:
   cure: 'Apply the whole chart or manifest of the release; an upgrade of the images alone does not make it.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-sa.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
 - id: kube-ovn-object-serviceaccount-kube-ovn-cni
   object: ServiceAccount kube-ovn-cni
   made_by: the chart or install.sh of Kube-OVN, from 1.12 on
@@ -56,7 +56,7 @@ objects:
   cure: 'Apply the whole chart or manifest of the release; an upgrade of the images alone does not make it.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-sa.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
 - id: kube-ovn-object-serviceaccount-kube-ovn-app
   object: ServiceAccount kube-ovn-app
   made_by: the chart or install.sh of Kube-OVN, from 1.12 on
@@ -64,7 +64,7 @@ objects:
   cure: 'Apply the whole chart or manifest of the release; an upgrade of the images alone does not make it.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-sa.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
 - id: kube-ovn-object-clusterrole-system-ovn
   object: ClusterRole system:ovn
   made_by: the chart or install.sh of Kube-OVN
@@ -72,7 +72,7 @@ objects:
   cure: 'Apply the whole chart or manifest of the release; new releases need new rights.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-CR.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
 - id: kube-ovn-object-clusterrole-system-ovn-ovs
   object: ClusterRole system:ovn-ovs
   made_by: the chart or install.sh of Kube-OVN
@@ -80,7 +80,7 @@ objects:
   cure: 'Apply the whole chart or manifest of the release. Without it no ovn-central pod gets its leader label, and Services ovn-nb and ovn-sb stay empty.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-CR.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
 - id: kube-ovn-object-clusterrole-system-kube-ovn-cni
   object: ClusterRole system:kube-ovn-cni
   made_by: the chart or install.sh of Kube-OVN
@@ -88,7 +88,7 @@ objects:
   cure: 'Apply the whole chart or manifest of the release.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-CR.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
 - id: kube-ovn-object-clusterrole-system-kube-ovn-app
   object: ClusterRole system:kube-ovn-app
   made_by: the chart or install.sh of Kube-OVN
@@ -96,7 +96,7 @@ objects:
   cure: 'Apply the whole chart or manifest of the release.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/ovn-CR.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
 - id: kube-ovn-object-configmap-ovn-vpc-nat-config
   object: ConfigMap ovn-vpc-nat-config
   made_by: the chart or install.sh of Kube-OVN
@@ -105,7 +105,7 @@ objects:
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values', if: 'with Helm'}
   - {changes: 'kubectl -n kube-system create configmap ovn-vpc-nat-config --from-literal=image=docker.io/kubeovn/vpc-nat-gateway:<release>', if: 'without it, with the release of Kube-OVN'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/vpc-nat-config.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/vpc-nat-config.yaml
 - id: kube-ovn-object-configmap-ovn-vpc-nat-gw-config
   object: ConfigMap ovn-vpc-nat-gw-config
   made_by: the chart or install.sh of Kube-OVN
@@ -114,7 +114,7 @@ objects:
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values', if: 'with Helm'}
   - {changes: 'kubectl -n kube-system create configmap ovn-vpc-nat-gw-config --from-literal=enable-vpc-nat-gw=true', if: 'without it'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/vpc-nat-config.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/vpc-nat-config.yaml
 - id: kube-ovn-object-configmap-ovn-external-gw-config
   object: ConfigMap ovn-external-gw-config
   made_by: the administrator, only where the default VPC gets floating addresses
@@ -131,7 +131,7 @@ objects:
   run:
   - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <installed release> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values', if: 'with chart v1'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/kube-ovn-crd.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/kube-ovn-crd.yaml
 - id: kube-ovn-object-customresourcedefinition-ips-kubeovn-io
   object: CustomResourceDefinition ips.kubeovn.io
   made_by: the chart or install.sh of Kube-OVN
@@ -141,7 +141,7 @@ objects:
   - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <installed release> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values', if: 'with chart v1'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'then'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/charts/kube-ovn/templates/kube-ovn-crd.yaml
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/kube-ovn-crd.yaml
 - id: kube-ovn-object-customresourcedefinition-kubeovn-io
   object: CustomResourceDefinition *.kubeovn.io
   made_by: the chart or install.sh of Kube-OVN; each release adds some
@@ -158,7 +158,7 @@ objects:
   cure: 'Restart Deployment kube-ovn-controller; it makes the subnet from its arguments --default-cidr and --default-gateway.'
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/init.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/init.go
 - id: kube-ovn-object-subnet-join
   object: Subnet join
   made_by: kube-ovn-controller at its first start
@@ -166,4 +166,4 @@ objects:
   cure: 'Restart Deployment kube-ovn-controller; it makes the subnet from its argument --node-switch-cidr.'
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/init.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/init.go

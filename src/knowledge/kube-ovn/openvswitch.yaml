@@ -6,7 +6,7 @@ messages:
   cure: 'Bring the ovs-ovn pod of this node to Ready; the text in quotes behind the message gives its own reason. Waiting pods are retried by themselves.'
   look: ['Pods kube-system app=ovs']
   seen: 'configure nic failed add nic to ovs failed …'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-another-ovs-vswitchd-process-running-disabling
   says: 'another ovs-vswitchd process is running, disabling this process'
   means: a second Open vSwitch runs on this node, mostly the service openvswitch-switch of the operating system
@@ -53,7 +53,7 @@ messages:
   run:
   - {changes: 'kubectl -n kube-system exec $(kubectl -n kube-system get pod -l app=ovs --field-selector spec.nodeName={node} -o name) -c openvswitch -- ovn-appctl -t ovn-controller sb-cluster-state-reset', if: 'if the line stays'}
   seen: 'ovsdb_cs|WARN|tcp:10.0.0.11:6642: clustered database server has stale data; trying another server'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/ovs-healthcheck.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/ovs-healthcheck.sh
 - id: kube-ovn-could-not-create-datapath-unknown-type-system
   says: 'could not create datapath {name} of unknown type system'
   lasts: true
@@ -103,7 +103,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'if that pod runs and the socket stays dead'}
   seen: 'plugin type="kube-ovn" failed (add): RPC failed; Post "http://dummy/api/v1/add": dial unix /run/openvswitch/kube-ovn-daemon.sock: connect: connection refused'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/cmd/cni/cni.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/cmd/cni/cni.go
 - id: kube-ovn-failed-ping-ovn0-gateway
   says: 'failed to ping ovn0 gateway'
   restart_cures: true
@@ -163,7 +163,7 @@ messages:
   cure: 'Bring the kube-ovn-cni pod of {node_name} to Ready; it sets the annotation ovn.kubernetes.io/chassis, and the controller goes on by itself.'
   look: ['Pods kube-system app=kube-ovn-cni']
   seen: 'node worker-3 has no chassis annotation, kube-ovn-cni not ready'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/vpc.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/vpc.go
 - id: kube-ovn-not-claiming-lport-chassis-requested
   says: 'Not claiming lport {port}, chassis {here} requested-chassis {there}'
   lasts: true
@@ -209,7 +209,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is well, one node at a time (its pods lose their network for a moment)'}
   seen: 'configure nic eth0 for pod web-0/default failed: ovs interface 3c731bf65ac7_h is not ready after 30s'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-ovs-vswitchd-operation-not-permitted
   says: 'ovs-vswitchd: Operation not permitted'
   means: the image of Kube-OVN asks for the right to load kernel modules, which this system (Talos) gives to no container
@@ -252,7 +252,7 @@ messages:
   run:
   - {changes: 'kubectl label node {node} ovn.kubernetes.io/ovs_dp_type=kernel', if: 'if the node has no ovs-ovn pod and the nodeSelector asks for this label'}
   seen: 'waiting for ovs ready'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/start-cniserver.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-cniserver.sh
 - id: kube-ovn-waiting-ovs-ready-node-lacks-label
   says: 'waiting for ovs ready'
   in: [kube-ovn-cni, cni-server]
@@ -264,4 +264,4 @@ messages:
   - {changes: 'kubectl label node {node} ovn.kubernetes.io/ovs_dp_type=kernel', if: 'for a node without DPDK'}
   - {changes: 'kubectl label node {node} ovn.kubernetes.io/ovs_dp_type=userspace', if: 'for a node with DPDK'}
   seen: 'waiting for ovs ready'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/dist/images/install.sh
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/install.sh

@@ -8,7 +8,7 @@ messages:
   run:
   - {reads: 'ss -ltnp', on: '{node}'}
   seen: '"failed to run metrics server" err="failed to start metrics server: failed to create listener: listen tcp 192.168.10.11:10660: bind: address already in use"'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/cmd/controller/controller.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/cmd/controller/controller.go
 - id: kube-ovn-cannot-find-volume-pod
   says:
   - 'cannot find volume {volume} in pod {pod}'
@@ -24,8 +24,8 @@ messages:
   - 'cannot find volume vhostuser-sockets in pod vm-1'
   - 'can not found volume vhostuser-sockets in pod vm-1'
   source:
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/handler_linux.go
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.14/pkg/daemon/handler_linux.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/handler_linux.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.14.41/pkg/daemon/handler_linux.go
 - id: kube-ovn-check-system-cidr-failed-conflict
   says: 'check system cidr failed, cidr {one} is conflict with cidr {other}'
   lasts: true
@@ -36,7 +36,7 @@ messages:
   - {disrupts: 'helm -n kube-system rollback kube-ovn <revision before the change>', if: 'on a running cluster with Helm, to go back'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm'}
   seen: '"failed to parse config" err="check system cidr failed, cidr 10.16.0.0/16 is conflict with cidr 10.16.0.0/12"'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/config.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/config.go
 - id: kube-ovn-driver-device-not-vfio-pci
   says: 'driver of device {device} is not ''vfio-pci'''
   lasts: true
@@ -46,7 +46,7 @@ messages:
   - {disrupts: 'kubectl -n <namespace> patch sriovnetworknodepolicies.sriovnetwork.openshift.io <policy> --type merge -p ''{"spec":{"deviceType":"vfio-pci"}}''', if: 'with the SR-IOV operator (it drains the nodes of the policy)'}
   - {changes: 'driverctl set-override {device} vfio-pci', on: '{node}', if: 'without it'}
   seen: 'configure nic net1 for pod default/dpdk failed: driver of device 0000:af:00.2 is not ''vfio-pci'''
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-duplicate-ipv4-address-found-logical-switch-port
   says: 'duplicate IPv4 address {ip} found on logical switch port'
   means: 'OVN already has a port with address {ip}, left by a pod that was removed while the controller was away'
@@ -65,7 +65,7 @@ messages:
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, to take the chart that belongs to the image'}
   seen: 'environment variable POD_IPS is not set, cannot bind to local ip'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/net.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/net.go
 - id: kube-ovn-failed-add-route-gateway-network-unreachable
   says: 'failed to add route {...}Gateway:{...}: network is unreachable'
   in: ['kube-ovn-cni', 'cni-server']
@@ -76,7 +76,7 @@ messages:
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'if the route stands in the annotation'}
   - {changes: 'kubectl -n <namespace> edit network-attachment-definitions <name>', if: 'if it stands in the definition of the network'}
   seen: 'failed to add route {Destination:10.0.0.0/8 Gateway:10.17.0.1}: network is unreachable'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-failed-dial-apiserver
   says: 'failed to dial apiserver'
   in: [kube-ovn]
@@ -86,7 +86,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} KUBERNETES_SERVICE_HOST=<address of the api server> KUBERNETES_SERVICE_PORT=<port>', if: 'without kube-proxy, for each part of Kube-OVN (restarts its pods)'}
   seen: 'failed to dial apiserver: timed out dialing host "https://10.96.0.1:443"'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/config.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go
 - id: kube-ovn-failed-duplicate-address-detection-dad
   says: 'has failed duplicate address detection (DAD)'
   releases: 'kube-ovn <1.14'
@@ -98,7 +98,7 @@ messages:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if the other machine keeps the address, to add it to excludeIps'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then'}
   seen: 'IPv6 address fd00::15 on interface eth0 has failed duplicate address detection (DAD)'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.13/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.13.15/pkg/daemon/ovs_linux.go
 - id: kube-ovn-failed-get-one-netdevice-interface-per
   says: 'failed to get one netdevice interface per {pci}'
   lasts: true
@@ -108,7 +108,7 @@ messages:
   - {disrupts: 'kubectl -n <namespace> patch sriovnetworknodepolicies.sriovnetwork.openshift.io <policy> --type merge -p ''{"spec":{"deviceType":"netdevice"}}''', if: 'if it is bound to vfio-pci (the operator drains the nodes of the policy)'}
   - {reads: 'lspci -k -s {pci}', on: '{node}'}
   seen: 'configure nic eth0 for pod web-0/default failed: failed to get one netdevice interface per 0000:3b:02.1'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-failed-get-sysctl-variable-net-ipv6-conf
   says: failed to get sysctl variable net.ipv6.conf
   means: IPv6 is off in the kernel of this node, and Kube-OVN 1.13.0 wants to read an IPv6 setting for every new pod
@@ -157,7 +157,7 @@ messages:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if a drop rule takes in {gateway}'}
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"disableGatewayCheck":true}}''', if: 'only if the gateway never answers pings'}
   seen: 'configure nic 5348c41564f8_h for pod web-0/default failed: gateway check of 10.16.0.1 canceled after 6 retries'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ovs.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs.go
 - id: kube-ovn-iface-down
   says: 'iface {iface} is down'
   in: ['kube-ovn-cni', 'cni-server']
@@ -169,7 +169,7 @@ messages:
   - {changes: 'kubectl annotate node {node} ovn.kubernetes.io/tunnel_interface=<interface> --overwrite', if: 'or, to name another interface'}
   - {reads: 'ip -br link', on: '{node}'}
   seen: 'iface bond1 is down'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/controller_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/controller_linux.go
 - id: kube-ovn-interface-not-preferred-state
   says: 'on interface {iface} are not in preferred state'
   in: ['kube-ovn-cni', 'cni-server', 'pod', 'FailedCreatePodSandBox']
@@ -177,7 +177,7 @@ messages:
   cure: 'The kubelet tries again by itself. If all pods of the node fail, look for packets that come back to their sender on the physical network, and for an overloaded ovs-vswitchd.'
   look: ['Pods kube-system app=ovs']
   seen: 'ip address(es) fd00:10:16::a on interface eth0 are not in preferred state'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-invalid-route-destination
   says: 'invalid route destination {destination}:'
   in: ['kube-ovn-cni', 'cni-server']
@@ -187,7 +187,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'for the pod with that route'}
   seen: 'invalid route destination 10.0.0.0: invalid CIDR address: 10.0.0.0'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-invalid-routes-pod
   says: 'invalid routes for pod {pod}:'
   lasts: true
@@ -197,7 +197,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'for {pod}'}
   seen: 'invalid routes for pod shop/db-0: invalid character ''d'' looking for beginning of value'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/handler.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/handler.go
 - id: kube-ovn-ipv6-dad-address-interface-failed
   says: 'IPv6 DAD of address {address} on interface {iface} failed'
   lasts: true
@@ -235,7 +235,7 @@ messages:
   cure: 'Wait for the restart of kube-ovn-cni. If it happens again and again, keep NetworkManager or other network tools away from {nic} and look whether ovs-ovn of this node restarts.'
   look: ['Pods kube-system app=ovs']
   seen: '"ovn0 nic is down"'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.13/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.13.15/pkg/daemon/ovs_linux.go
 - id: kube-ovn-nic-down-attempting-bring-up
   says: 'nic: {nic} is down, attempting to bring it up'
   means: 'the tunnel interface {nic} of this node was taken down, which cuts its pods off from those of other nodes'
@@ -243,7 +243,7 @@ messages:
   run:
   - {changes: 'nmcli device set {nic} managed no', on: '{node}', if: 'if it returns, with NetworkManager, until its next start'}
   seen: 'nic: genev_sys_6081 is down, attempting to bring it up'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-no-packets-received-gateway
   says: 'no packets received from gateway'
   in: [rook, csi, pod]
@@ -265,7 +265,7 @@ messages:
   cure: 'Wait for the restart of kube-ovn-cni. If it happens again and again, keep NetworkManager or other network tools away from {nic} and look whether ovs-ovn of this node restarts.'
   look: ['Pods kube-system app=ovs']
   seen: 'node nic ovn0 is down'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-not-valid-ovn-kubernetes
   says: '{value} is not a valid ovn.kubernetes.io/{annotation}'
   lasts: true
@@ -274,7 +274,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
   seen: 'Warning ValidatePodNetworkFailed 10.16.0.300 is not a valid ovn.kubernetes.io/ip_address'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-oomkilled-in-kube-ovn-cni
   says: OOMKilled
   in: [kube-ovn-cni]
@@ -296,7 +296,7 @@ messages:
   - {disrupts: 'kubectl -n <namespace> patch sriovnetworknodepolicies.sriovnetwork.openshift.io <policy> --type merge -p ''{"spec":{"eSwitchMode":"switchdev"}}''', if: 'with the SR-IOV operator (it drains the nodes of the policy)'}
   - {changes: 'devlink dev eswitch set pci/<address> mode switchdev', on: '{node}', if: 'without it, while the card carries no traffic'}
   seen: 'configure nic eth0 for pod web-0/default failed: the PF device was not found in the device list, [enp59s0f0]'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-pod-network-release-failed
   says: 'PodNetworkReleaseFailed'
   weak: true
@@ -304,7 +304,7 @@ messages:
   cure: 'Cure what error= names, mostly OVN databases that do not answer or a deleted Subnet. The controller tries again by itself, and at each start.'
   look: ['Pods kube-system app=ovn-central']
   seen: 'Warning PodNetworkReleaseFailed stage=deleteLogicalSwitchPort error=failed to delete logical switch port web-0.default'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/pod.go
+  source: https://github.com/kubeovn/kube-ovn/blob/aa0776df053c78301d5a786f950439c57da1ae4e/pkg/controller/pod.go
 - id: kube-ovn-request-ip-return-500
   says: 'request ip return 500'
   weak: true
@@ -312,7 +312,7 @@ messages:
   cure: 'Read what follows: no address points to kube-ovn-controller, configure nic to Open vSwitch on this node, gateway to the physical network or the OVN database.'
   look: ['Pods kube-system app=kube-ovn-controller', 'Pods kube-system app=ovs']
   seen: 'plugin type="kube-ovn" failed (add): RPC failed; request ip return 500'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/handler.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/handler.go
 - id: kube-ovn-route-not-ready-pod-provider
   says: 'route is not ready for pod {pod} provider'
   means: kube-ovn-controller has given the pod an address but not finished its route in OVN
@@ -329,7 +329,7 @@ messages:
   cure: 'Read the word at the end: NoAvailableAddress means that the subnet is full, AddressConflict that a fixed address is taken, AddressOutOfRange that it does not belong to the subnet.'
   look: ['Subnet/{subnet} status.v4availableIPs', 'Subnet/{subnet} spec.cidrBlock']
   seen: 'Warning AcquireAddressFailed stage=acquireAddress'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/pod.go
+  source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/pkg/controller/pod.go
 - id: kube-ovn-stage-create-logical-switch-port-error
   says: 'stage=createLogicalSwitchPort error='
   weak: true
@@ -337,7 +337,7 @@ messages:
   cure: 'Read the words behind error=. Without a clear reason check that Service ovn-nb has an endpoint and that the disk of the ovn-central pods is not full; the controller tries again by itself.'
   look: ['Pods kube-system app=ovn-central']
   seen: 'Warning CreateOVNPortFailed stage=createLogicalSwitchPort error=timeout'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/pod.go
+  source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/pkg/controller/pod.go
 - id: kube-ovn-statfs-proc-ns-net-no-such-file
   says: 'failed to Statfs "/proc/{pid}/ns/net": no such file or directory'
   if: ['DaemonSet/kube-ovn-cni no spec.template.spec.hostPID']
@@ -357,7 +357,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} KUBERNETES_SERVICE_HOST=<address of the api server> KUBERNETES_SERVICE_PORT=<port>', if: 'without kube-proxy, for each part of Kube-OVN (restarts its pods)'}
   seen: '"failed to initialize config" err="timed out dialing apiserver \"https://10.96.0.1:443\""'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/k8s.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/k8s.go
 - id: kube-ovn-volume-not-empty-dir
   says: 'volume {volume} is not empty dir'
   in: [kube-ovn-cni, cni-server, FailedCreatePodSandBox, pod]
@@ -368,4 +368,4 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'to make {volume} an emptyDir'}
   seen: request ip return 500 volume vhostuser-sockets is not empty dir
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/handler_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/handler_linux.go

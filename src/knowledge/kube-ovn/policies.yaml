@@ -7,7 +7,7 @@ messages:
   run:
   - {changes: 'kubectl edit adminnetworkpolicies.policy.networking.k8s.io {second}'}
   seen: 'can not create anp with same priority 10, exist one is deny-all, new created is allow-dns'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/admin_network_policy.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/admin_network_policy.go
 - id: kube-ovn-can-not-create-cnp-priority-already-exists
   says: 'can not create cnp {policy} with priority {priority}, cnp {other} already exists with the same priority'
   in: [kube-ovn-controller]
@@ -17,7 +17,7 @@ messages:
   run:
   - {changes: 'kubectl edit clusternetworkpolicies.policy.networking.k8s.io {policy}'}
   seen: 'can not create cnp deny-web with priority 10, cnp allow-dns already exists with the same priority'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/cluster_network_policy.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/cluster_network_policy.go
 - id: kube-ovn-cannot-find-device-net1
   says: 'Cannot find device "net1"'
   in: [kube-ovn-controller]
@@ -49,7 +49,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if the reason is gone and the event stays'}
   seen: 'Warning CreateACLFailed failed to add ingress acls to default/web'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/network_policy.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/network_policy.go
 - id: kube-ovn-dns-name-resolver-enabled-but-anp-support
   says: 'DNS name resolver is enabled but ANP support is disabled'
   lasts: true
@@ -59,7 +59,7 @@ messages:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_ANP=true', if: 'with chart v1'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct --enable-anp or --enable-dns-name-resolver'}
   seen: 'DNS name resolver is enabled but ANP support is disabled, DNSNameResolver resources will not take effect'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/controller.go
+  source: https://github.com/kubeovn/kube-ovn/blob/aa0776df053c78301d5a786f950439c57da1ae4e/pkg/controller/controller.go
 - id: kube-ovn-dnsnameresolver-disabled-but-domain-names-specified
   says: 'DNSNameResolver is disabled but domain names are specified'
   in: [kube-ovn-controller]
@@ -71,7 +71,7 @@ messages:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set features.ENABLE_DNS_NAME_RESOLVER=true', if: 'with chart v2'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to set --enable-dns-name-resolver=true'}
   seen: 'DNSNameResolver is disabled but domain names are specified: [registry.example.com]'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/admin_network_policy.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/admin_network_policy.go
 - id: kube-ovn-enable-lb-svc-requires
   says: '--enable-lb-svc requires --enable-lb'
   means: 'services of type LoadBalancer are switched on (enable-lb-svc), but the load balancer of Kube-OVN itself is off, so they get no address'
@@ -80,7 +80,7 @@ messages:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_LB=true', if: 'with chart v1'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct the two flags'}
   seen: '--enable-lb-svc requires --enable-lb, the loadbalancer service feature will not work'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/config.go
+  source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/pkg/controller/config.go
 - id: kube-ovn-gateway-check-canceled-after
   says: 'gateway check of {gateway} canceled after'
   if: ['Object metadata.annotations.ovn\.kubernetes\.io/logical_switch']
@@ -113,7 +113,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit service {service}', if: 'to correct or remove loadBalancerIP'}
   seen: 'Warning ValidateSvcFailed invalid static loadbalancerIP 10.0.0.300 for svc web'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/service_lb.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/service_lb.go
 - id: kube-ovn-ipblock-except-cidr-not-contained-main
   says: 'IPBlock except CIDR {except} is not contained in main CIDR {cidr}'
   in: [kube-ovn-controller]
@@ -132,7 +132,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit service <name>', if: 'to correct loadBalancerIP or the annotation'}
   seen: 'Warning ValidateSvcFailed the loadbalancer IP 10.0.0.9 is not in the range of subnet attach-subnet, cidr 172.18.0.0/16'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/service_lb.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/service_lb.go
 - id: kube-ovn-match-ips-not-ip-ipcidr
   says: 'match ips {ips} is not ip or ipcidr'
   lasts: true
@@ -142,7 +142,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: 'validate nat policy rules src ips 10.0.0.1-10.0.0.9 failed with err match ips 10.0.0.1-10.0.0.9 is not ip or ipcidr'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-match-ips-protocol-not-consistent
   says:
   - 'match ips {ips} protocol is not consistent'
@@ -156,7 +156,7 @@ messages:
   seen:
   - 'match ips 10.0.0.5,fd00::5 protocol is not consistent'
   - 'Match.SrcIPS protocol IPv4 not equal to Match.DstIPs protocol IPv6'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-more-than-one-acl-same-parent-direction
   says: 'more than one acl with same ''parent {parent} direction {direction} priority {priority} match'
   in: [kube-ovn-controller]
@@ -191,7 +191,7 @@ messages:
   run:
   - {changes: 'kubectl apply -f <file>', if: 'with the rules spread over several policies'}
   seen: 'at most 100 rules can be create in anp ingress/egress, ingress rules num 120 and egress rules num 2 in anp shop'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/admin_network_policy.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/admin_network_policy.go
 - id: kube-ovn-must-followed-valid-identifier-before-1-12-5
   says: '@'' must be followed by a valid identifier'
   releases: 'kube-ovn <1.12.5'
@@ -220,7 +220,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> annotate networkpolicy <name> ovn.kubernetes.io/network_policy_for=ovn --overwrite', if: 'with namespace and name of {policy}, for the first network of the pods'}
   seen: 'network_policy_for annotation has no valid entries; policy default/web selects no pods'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/network_policy.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/network_policy.go
 - id: kube-ovn-no-named-port-name-found
   says: 'no named port with name {port} found'
   in: [kube-ovn-controller]
@@ -230,7 +230,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit networkpolicy <name>', if: 'to write the number for {port}'}
   seen: 'no named port with name metrics found in pg web.default (to-lport)'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/ovs/ovn-nb-acl.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ovs/ovn-nb-acl.go
 - id: kube-ovn-ping-ovn0-node-not-ready-delete-ecmp
   says: 'failed to ping ovn0 {ip} or node {node_name} is not ready, delete ecmp policy route for node'
   in: [kube-ovn-controller]
@@ -262,7 +262,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'for the other Subnet, which the message names first'}
   seen: 'subnet storage policy routing table ID 1000 is conflict with subnet backup policy routing table ID 1000'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/subnet.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/subnet.go
 - id: kube-ovn-port-group-name-empty
   says: 'port group name is empty'
   in: [kube-ovn-controller]
@@ -284,7 +284,7 @@ messages:
   run:
   - {changes: 'kubectl edit adminnetworkpolicies.policy.networking.k8s.io {policy}'}
   seen: 'the priority of anp deny-all is greater than max value 99'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/admin_network_policy.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/admin_network_policy.go
 - id: kube-ovn-provider-name-should-namespace
   says: 'the provider name should {...} of name and namespace'
   lasts: true
@@ -293,7 +293,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> annotate service <service> ovn.kubernetes.io/attachmentprovider=<name>.<its namespace> --overwrite', if: 'with name and namespace of the definition'}
   seen: 'the provider name should consist of name and namespace'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/service_lb.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/service_lb.go
 - id: kube-ovn-skipping-nat-outgoing-policy-rule-unknown-action
   says: 'skipping nat outgoing policy rule with unknown action "{action}" in subnet {subnet}'
   lasts: true
@@ -303,4 +303,4 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: 'skipping nat outgoing policy rule with unknown action "masquerade" in subnet storage'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/gateway_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/gateway_linux.go

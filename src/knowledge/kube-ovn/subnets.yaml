@@ -8,14 +8,14 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: '10.17.0.0/33 in allowSubnets is not a valid address'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-annotation-node-ovn-kubernetes-gateway-not-exists
   says: 'annotation for node {node_name} ovn.kubernetes.io/gateway not exists'
   means: 'kube-ovn-controller has not given Node {node_name} its place in the join subnet yet, so kube-ovn-cni sets no routes there'
   cure: 'Bring kube-ovn-controller to Ready; it writes ovn.kubernetes.io/gateway by itself. If it is Ready, look in its log for the name of the node.'
   look: ['Pods kube-system app=kube-ovn-controller']
   seen: 'annotation for node worker-2 ovn.kubernetes.io/gateway not exists'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.14/pkg/daemon/controller_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.14.41/pkg/daemon/controller_linux.go
 - id: kube-ovn-cidrblock-format-error
   says:
   - 'CIDRBlock: "{cidr}" format error'
@@ -29,8 +29,8 @@ messages:
   - 'CIDRBlock: "10.16.0.0/16;fd00::/112" format error'
   - 'CIDRBlock: 10.16.0.0/16;fd00::/112 formal error'
   source:
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/validator.go
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.14/pkg/util/validator.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.14.41/pkg/util/validator.go
 - id: kube-ovn-conflict-configuration-natoutgoing
   says: 'conflict configuration: natOutgoing and externalEgressGateway'
   lasts: true
@@ -41,7 +41,7 @@ messages:
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"natOutgoing":false}}''', if: 'if the outer gateway shall translate the addresses'}
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"externalEgressGateway":null}}''', if: 'otherwise'}
   seen: 'ValidateLogicalSwitchFailed: conflict configuration: natOutgoing and externalEgressGateway'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-conflicts-apiserver-svc-ip
   says: 'conflicts with k8s apiserver svc ip'
   means: the range of the Subnet contains the address of the Kubernetes API service
@@ -50,7 +50,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: 'subnet storage cidr 10.96.0.0/16 conflicts with k8s apiserver svc ip 10.96.0.1'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-failed-alloc-random-ip-addrs-node-noavailableaddress
   says: 'failed to alloc random ip addrs for node {node_name}: {...}NoAvailableAddress'
   in: [kube-ovn-controller]
@@ -61,7 +61,7 @@ messages:
   run:
   - {disrupts: 'kubectl delete node <name>', if: 'only for a machine that no longer exists'}
   seen: 'failed to alloc random ip addrs for node node-300: NoAvailableAddress'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/node.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/node.go
 - id: kube-ovn-failed-get-encap-ip-node-network
   says: 'failed to get encap IP for node network {network}:'
   lasts: true
@@ -72,7 +72,7 @@ messages:
   - {changes: 'kubectl edit node {node}', if: 'to add {network} to the annotation'}
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"nodeNetwork":null}}''', if: 'or, to send the Subnet over the usual tunnels'}
   seen: 'failed to get encap IP for node network storage: network storage not found in node networks'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/handler.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/handler.go
 - id: kube-ovn-failed-get-net-attach-def
   says: 'failed to get net-attach-def {nad}:'
   means: 'the NetworkAttachmentDefinition {nad}, which the external subnet of a gateway needs, does not exist'
@@ -98,7 +98,7 @@ messages:
   cure: 'Read what follows err=: a webhook that refuses, a range in conflict, or the OVN database. Cure that; the controller starts by itself.'
   look: ['Pods kube-system app=ovn-central']
   seen: 'klog.go:10] "failed to initialize ovn resources" err="admission webhook denied the request"'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/controller.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/controller.go
 - id: kube-ovn-failed-ping-ovn0-ip-node
   says: 'failed to ping ovn0 ip {ip} on node {node_name}'
   in: [kube-ovn-controller]
@@ -108,7 +108,7 @@ messages:
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io <name> --type merge -p ''{"spec":{"gatewayNode":"<nodes>"}}''', if: 'if no other gateway node is left'}
   seen: 'failed to ping ovn0 ip 100.64.0.5 on node node-3'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/controller/node.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/node.go
 - id: kube-ovn-gateway-annotation-node-does-not-exist
   says: 'gateway annotation for node {node_name} does not exist'
   in: ['kube-ovn-cni', 'cni-server']
@@ -116,7 +116,7 @@ messages:
   cure: 'Bring kube-ovn-controller to Ready; it writes ovn.kubernetes.io/gateway by itself. If it is Ready, look in its log for the name of the node.'
   look: ['Pods kube-system app=kube-ovn-controller']
   seen: 'gateway annotation for node worker-1 does not exist'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/controller_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/controller_linux.go
 - id: kube-ovn-gateway-not-cidr
   says: 'gateway {gateway} is not in cidr'
   means: 'the gateway of the Subnet, {gateway}, lies outside its range'
@@ -125,7 +125,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: 'gateway 10.17.0.1 is not in cidr 10.16.0.0/16 '
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-init-centralized-gateway-subnet-no-node-exists
   says: 'failed to init centralized gateway for subnet {subnet}, no gateway node exists'
   lasts: true
@@ -146,7 +146,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if no pod uses the Subnet and it is neither ovn-default nor join'}
   seen: 'internal IP address of node worker-1 is in CIDR of subnet ovn-default, this may result in network issues'
-  source: 'https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/node.go'
+  source: 'https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/node.go'
 - id: kube-ovn-invalid-external-egress-gateway-configuration
   says: 'invalid external egress gateway configuration: address family is conflict with CIDR'
   lasts: true
@@ -156,7 +156,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: 'ValidateLogicalSwitchFailed: invalid external egress gateway configuration: address family is conflict with CIDR'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-ip-address-assigned-pod-same-internal-node
   says: 'IP address ({ip}) assigned to pod {pod} is the same with internal IP address of node {node_name},'
   lasts: true
@@ -166,7 +166,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: 'IP address (192.0.2.21) assigned to pod web-0 is the same with internal IP address of node worker-1, reallocating...'
-  source: 'https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/pod.go'
+  source: 'https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/pod.go'
 - id: kube-ovn-ip-address-mask-should-dualstack
   says: 'ip address with mask, ip {ip} should be dualstack'
   in: [kube-ovn-cni, cni-server, FailedCreatePodSandBox, pod, rook, csi]
@@ -177,7 +177,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <name>', if: 'for the pod that waits, Ceph daemons one after another'}
   seen: request ip return 500 failed to get ip address with mask, ip 10.16.0.21 should be dualstack
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/net.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/net.go
 - id: kube-ovn-ip-use-while-v-using-range-empty
   says: 'ip in use, while the v{family} using ip range is empty'
   means: an IP object of a pod that is gone keeps the Subnet from being deleted
@@ -231,7 +231,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
   seen: 'namespace rook-ceph default logical switch is not found'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/pod.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/pod.go
 - id: kube-ovn-network-number-ip-cidr-31
   says: '{ip} is the network number ip in cidr {net}/31'
   releases: 'kube-ovn <1.13'
@@ -265,7 +265,7 @@ messages:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if that of the pod does'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then, if the pod is still there'}
   seen: 'stage=reconcileRouteSubnets error=NodeSwitch subnet join is unavailable for pod'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/pod.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/pod.go
 - id: kube-ovn-not-valid-gateway-type
   says: '{type} is not a valid gateway type'
   lasts: true
@@ -275,7 +275,7 @@ messages:
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"gatewayType":"distributed"}}''', if: 'so that each node is the gateway of its own pods'}
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"gatewayType":"centralized","gatewayNode":"<nodes>"}}''', if: 'or, with fixed gateway nodes'}
   seen: 'Distribute is not a valid gateway type'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-pkg-controller-enqueue-update-subnet
   says: 'kube-ovn/pkg/controller.(*Controller).enqueueUpdateSubnet'
   releases: 'kube-ovn <1.13.3'
@@ -331,8 +331,8 @@ messages:
   - 'request ip return 400 provider public.rook-ceph.ovn is not bound to any subnet '
   - 'provider storage-net.default.ovn not bind to any subnet'
   source:
-  - https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/handler.go
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.14/pkg/daemon/handler.go
+  - https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/pkg/daemon/handler.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.14.41/pkg/daemon/handler.go
 - id: kube-ovn-set-correct-provider-subnet-get-network-attachment
   says: 'please set correct provider of subnet {subnet} to get the network-attachment-definition'
   means: 'the external Subnet {subnet} of the egress gateway belongs to no NetworkAttachmentDefinition'
@@ -341,7 +341,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: 'please set correct provider of subnet macvlan1 to get the network-attachment-definition'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/vpc_egress_gateway.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/vpc_egress_gateway.go
 - id: kube-ovn-spec-gatewaynode-gatewaynodeselectors-must-specified
   says: 'Spec.GatewayNode or Spec.GatewayNodeSelectors must be specified for centralized gateway type'
   means: the Subnet has a central gateway but names no node for it
@@ -350,7 +350,7 @@ messages:
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"gatewayNode":"<nodes>"}}''', if: 'to name gateway nodes'}
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"gatewayType":"distributed"}}''', if: 'or, so that each node is the gateway of its own pods'}
   seen: 'subnet storage Spec.GatewayNode or Spec.GatewayNodeSelectors must be specified for centralized gateway type'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/subnet.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/subnet.go
 - id: kube-ovn-spec-protocol-unsupported-value-supported-values
   says: 'spec.protocol: Unsupported value: "": supported values: "IPv4"'
   releases: 'kube-ovn <1.10.2'
@@ -369,7 +369,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: 'subnet storage cidr 10.16.8.0/24 is conflict with subnet ovn-default cidr 10.16.0.0/16'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/subnet.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/subnet.go
 - id: kube-ovn-subnet-cidr-conflict-before-1-16
   says: 'subnet {subnet} cidr {cidr} is conflict with subnet'
   releases: 'kube-ovn >=1.13.0, kube-ovn <1.16.0'
@@ -405,8 +405,8 @@ messages:
   - 'subnet 10.20.0.7/32 is configured with /32 or /128 netmask'
   - 'subnet 10.16.0.1/32 is configured with /32 netmask'
   source:
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/validator.go
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.13/pkg/util/validator.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.13.15/pkg/util/validator.go
 - id: kube-ovn-subnet-exclude-ip-can-not-contain-upper
   says: 'subnet exclude ip {ip} can not contain upper case'
   lasts: true
@@ -416,7 +416,7 @@ messages:
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen: 'subnet exclude ip FD00::A can not contain upper case'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/validator.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-subnet-gws-not-ready
   says: 'subnet {subnet} gws are not ready'
   means: 'no gateway node of Subnet {subnet} is Ready, so its pods do not reach anything outside'
@@ -425,7 +425,7 @@ messages:
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"gatewayNode":"<nodes>"}}''', if: 'to name gateway nodes that are Ready'}
   seen: 'subnet storage gws are not ready'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/subnet.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/subnet.go
 - id: kube-ovn-subnet-kubeovn-not-found
   says: 'subnet.kubeovn.io "{subnet}" not found'
   in: [Pod, PodNetworkAllocationFailed, ValidatePodNetworkFailed]
@@ -440,7 +440,7 @@ messages:
   - {changes: 'kubectl edit namespace {object_ns}', if: 'or, if the annotation of the namespace is wrong'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if that of the pod is wrong'}
   seen: 'Warning PodNetworkAllocationFailed stage=getPodKubeovnNets error=subnet.kubeovn.io "storage" not found'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/pod.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/pod.go
 - id: kube-ovn-subnet-spec-gatewaynode-field-must-specified
   says: 'subnet {subnet} Spec.GatewayNode field must be specified for centralized gateway type'
   means: 'the Subnet has a central gateway but names no node for it'
@@ -449,7 +449,7 @@ messages:
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"gatewayNode":"<nodes>"}}''', if: 'to name gateway nodes'}
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"gatewayType":"distributed"}}''', if: 'or, so that each node is the gateway of its own pods'}
   seen: 'subnet storage Spec.GatewayNode field must be specified for centralized gateway type'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.14/pkg/controller/subnet.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.14.41/pkg/controller/subnet.go
 - id: kube-ovn-too-many-open-files
   says: 'too many open files'
   in: [kube-ovn-cni, cni-server]
@@ -500,5 +500,5 @@ messages:
   - 'wait default and join subnet ready, error: timed out waiting for the condition'
   - 'wait default/join subnet ready error: timed out waiting for the condition'
   source:
-  - https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/controller.go
-  - https://github.com/kubeovn/kube-ovn/blob/release-1.12/pkg/controller/controller.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/controller.go
+  - https://github.com/kubeovn/kube-ovn/blob/v1.12.35/pkg/controller/controller.go

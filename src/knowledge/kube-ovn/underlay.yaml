@@ -8,7 +8,7 @@ messages:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to correct customInterfaces or excludeNodes'}
   - {reads: 'ip -br link', on: '{node}'}
   seen: 'Failed to initialize provider network: node=worker-1 interface=bond0.20 error=base interface bond0 does not exist'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-bind-cannot-assign-requested-address
   says: 'bind: cannot assign requested address'
   in: ['kube-ovn-cni']
@@ -40,7 +40,7 @@ messages:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to correct customInterfaces or excludeNodes'}
   - {reads: 'ip -br link', on: '{node}'}
   seen: 'failed to create and configure external bridge br-storage: nic eth1 does not exist'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/ovs.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs.go
 - id: kube-ovn-default-vlan-id-not-between-1-4095
   says: the default vlan id is not between 1-4095
   lasts: true
@@ -50,7 +50,7 @@ messages:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set-string networking.vlan.VLAN_ID=<number>', if: 'with chart v1'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct --default-vlan-id'}
   seen: 'init default vlan failed: the default vlan id is not between 1-4095'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/init.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/init.go
 - id: kube-ovn-delete-external-bridge-br
   says: 'delete external bridge br-external'
   in: ['kube-ovn-cni']
@@ -77,7 +77,7 @@ messages:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'once the node has {iface}'}
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'or, to take it out of vlanInterfaces'}
   seen: 'Explicitly specified VLAN interface bond0.30 does not exist, skipping'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/controller.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/controller.go
 - id: kube-ovn-failed-add-nic-external-bridge
   says: 'failed to add nic {nic} to external bridge'
   means: 'interface {nic} of this node cannot be put into the bridge of the provider network'
@@ -87,7 +87,7 @@ messages:
   - {changes: 'kubectl edit provider-networks.kubeovn.io', if: 'to name another interface or exclude the node'}
   - {reads: 'ip -br link', on: '{node}'}
   seen: 'failed to add nic eth1 to external bridge br-provider1: failed to get nic by name eth1: Link not found'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/init.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/init.go
 - id: kube-ovn-failed-no-packets-received-gateway
   says: 'failed{...}no packets received from gateway {gateway}'
   if: ['Object metadata.annotations.ovn\.kubernetes\.io/vlan_id']
@@ -98,7 +98,7 @@ messages:
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"disableGatewayCheck":true}}''', if: 'only if the gateway drops ARP or pings on purpose'}
   seen: 'request ip return 500 configure nic failed no packets received from gateway 172.17.17.1 '
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/pod.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/pod.go
 - id: kube-ovn-failed-validate-vlan-subnet
   says: 'failed to validate vlan for subnet {subnet}'
   in: ['kube-ovn-controller', 'Subnet', 'ValidateSubnetVlanFailed']
@@ -118,7 +118,7 @@ messages:
   run:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to correct customInterfaces or excludeNodes'}
   seen: 'Warning InitOVSBridgeFailed providernetwork/provider1'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/controller.go
+  source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/pkg/daemon/controller.go
 - id: kube-ovn-invalid-vlan-id
   says: 'invalid vlan id {id}'
   lasts: true
@@ -137,7 +137,7 @@ messages:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'once the interface has such a name on the nodes'}
   - {reads: 'ip -d link show type vlan', on: '{node}'}
   seen: 'Failed to extract VLAN ID from interface storagevlan: invalid VLAN interface name format: storagevlan (expected format: interface.vlanid)'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/util/vlan_interfaces.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/vlan_interfaces.go
 - id: kube-ovn-ip-address-already-used-host-mac
   says: 'IP address {ip} has already been used by host with MAC'
   means: 'another machine already uses address {ip} in the underlay network'
@@ -157,7 +157,7 @@ messages:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to name the right interface'}
   - {reads: 'ip -d link show type vlan', on: '{node}'}
   seen: 'multiple interfaces match VLAN 20: bond0.20, vlan20'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-network-gateway-not-ready-interface-after
   says: 'network {network} with gateway {gateway} is not ready for interface {iface} after'
   means: 'gateway {gateway} of the underlay network does not answer from this node'
@@ -188,7 +188,7 @@ messages:
   - {disrupts: 'kubectl ko vsctl {node} del-port {port}', if: 'if another tool made it and it carries nothing that is needed'}
   - {reads: 'kubectl ko vsctl {node} show'}
   seen: 'OVS port br-storage-vlan20 already exists but is not owned by kube-ovn'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/pkg/daemon/ovs_linux.go
 - id: kube-ovn-ovs-port-records-source-vlan-interface-refusing
   says: 'OVS port {port} records source VLAN interface {old}, refusing to replace it with {new}'
   lasts: true
@@ -198,7 +198,7 @@ messages:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'with a second way into the node, to take {new} out and to add it again later'}
   - {reads: 'ip -br addr', on: '{node}'}
   seen: 'OVS port br-storage-vlan20 records source VLAN interface bond0.20, refusing to replace it with eth3.20'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/aa0776df053c78301d5a786f950439c57da1ae4e/pkg/daemon/ovs_linux.go
 - id: kube-ovn-provider-new-vlan-conflict-old
   says: 'provider {provider} new vlan {vlan} conflict with old vlan {old}'
   lasts: true
@@ -209,7 +209,7 @@ messages:
   - {changes: 'kubectl patch subnets.kubeovn.io <name> --type merge -p ''{"spec":{"vlan":"{old}"}}''', if: 'otherwise, for each of its Subnets'}
   - {changes: 'kubectl delete vlans.kubeovn.io {vlan}', if: 'and once no Subnet names it'}
   seen: 'provider provider1 new vlan vlan20b conflict with old vlan vlan20'
-  source: 'https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/vlan.go'
+  source: 'https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/vlan.go'
 - id: kube-ovn-refusing-remove-ovs-bridge-vlan-shaped-port
   says: 'refusing to remove OVS bridge {bridge}: VLAN-shaped port {port} has different vendor'
   lasts: true
@@ -220,7 +220,7 @@ messages:
   - {reads: 'kubectl ko vsctl {node} list-ports {bridge}'}
   - {reads: 'ip addr show dev {port}', on: '{node}'}
   seen: 'refusing to remove OVS bridge br-storage: VLAN-shaped port br-storage-vlan20 has different vendor'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/init.go
+  source: https://github.com/kubeovn/kube-ovn/blob/aa0776df053c78301d5a786f950439c57da1ae4e/pkg/daemon/init.go
 - id: kube-ovn-resolve-mac-address-timeout
   says: 'resolve MAC address of {gateway} timeout'
   means: 'no machine in the underlay network answers for gateway {gateway} on this node'
@@ -273,7 +273,7 @@ messages:
   - {changes: 'kubectl patch vlans.kubeovn.io <name> --type merge -p ''{"spec":{"id":{id}}}''', if: 'if the switch uses VLAN {id}'}
   - {reads: 'ip -d link show {iface}', on: '{node}'}
   seen: 'vlan interface bond0.20 has VLAN ID 20, expected 30'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-vlan-interface-uses-parent-does-not-match
   says: 'vlan interface {vlan} uses parent {parent}, which does not match default interface {iface}'
   means: 'the provider network stands on {iface}, but the VLAN interface {vlan} of this node belongs to {parent}'
@@ -282,7 +282,7 @@ messages:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to name {parent} in customInterfaces'}
   - {reads: 'ip -d link show {vlan}', on: '{node}'}
   seen: 'vlan interface eth1.100 uses parent eth1, which does not match default interface eth0'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-vlan-interfaces-use-same-id
   says: 'vlan interfaces {one} and {other} use the same VLAN ID {id}'
   lasts: true
@@ -292,7 +292,7 @@ messages:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to leave one of the two in vlanInterfaces'}
   - {reads: 'ip -d link show type vlan', on: '{node}'}
   seen: 'vlan interfaces bond0.20 and eth3.20 use the same VLAN ID 20'
-  source: https://github.com/kubeovn/kube-ovn/blob/release-1.16/pkg/daemon/ovs_linux.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-vlan-kubeovn-not-found
   says: 'vlan.kubeovn.io "{vlan}" not found'
   lasts: true
@@ -303,7 +303,7 @@ messages:
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"vlan":"<vlan>"}}''', if: 'or, to name another Vlan'}
   - {disrupts: 'kubectl -n <namespace> delete pod <name>', if: 'then for each waiting pod'}
   seen: 'Warning GetVlanInfoFailed stage=getVlanInfo error=vlan.kubeovn.io "vlan100" not found'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/pod.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/pod.go
 - id: kube-ovn-vlan-not-yet-ready-provider-network
   says: 'vlan {vlan} not yet ready (provider network {pn} not found)'
   means: 'the ProviderNetwork {pn}, which Vlan {vlan} names, does not exist'
@@ -312,4 +312,4 @@ messages:
   - {changes: 'kubectl patch vlans.kubeovn.io {vlan} --type merge -p ''{"spec":{"provider":"<name>"}}''', if: 'if the Vlan names the wrong ProviderNetwork'}
   - {changes: 'kubectl apply -f <file>', if: 'otherwise, to create {pn}'}
   seen: 'vlan vlan100 not yet ready (provider network provider1 not found): vlan not ready'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/subnet.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/subnet.go

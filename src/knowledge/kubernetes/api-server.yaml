@@ -4,7 +4,7 @@ messages:
   means: the namespace is being deleted, so nothing new can be made in it
   cure: 'If it was deleted by mistake, save the data first: do not remove finalizers, and follow Rook''s guide for a deleted namespace. Otherwise wait until it is gone and recreate it.'
   seen: 'pods "rook-ceph-mon-a" is forbidden: unable to create new content in namespace rook-ceph because it is being terminated'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go
 - id: kubernetes-client-rate-limiter-wait-returned-error
   says: 'client rate limiter Wait returned an error'
   weak: true
@@ -20,7 +20,7 @@ messages:
   run:
   - {changes: 'kubectl delete apiservice <name>', if: 'only if its software was removed'}
   seen: 'Discovery failed for some groups …'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/namespace/deletion/status_condition_utils.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/namespace/deletion/status_condition_utils.go
 - id: kubernetes-max-limit-request-ratio-per
   says: 'max limit to request ratio per {kind} is'
   lasts: true
@@ -29,7 +29,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit limitrange'}
   seen: 'Error creating: pods "rook-ceph-mgr-a-1" is forbidden: cpu max limit to request ratio per Container is 2, but provided ratio is 10.000000'
-  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/limitranger/admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/limitranger/admission.go
 - id: kubernetes-maximum-usage-per
   says: 'Maximum {resource} usage per {kind} is'
   lasts: true
@@ -38,7 +38,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit limitrange'}
   seen: 'Error creating: pods "rook-ceph-osd-0-5d9c-1" is forbidden: maximum memory usage per Container is 2Gi, but limit is 4Gi'
-  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/limitranger/admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/limitranger/admission.go
 - id: kubernetes-minimum-usage-per
   says: 'Minimum {resource} usage per {kind} is'
   lasts: true
@@ -47,7 +47,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit limitrange'}
   seen: 'Error creating: pods "rook-ceph-crashcollector-a-1" is forbidden: minimum cpu usage per Container is 200m, but request is 100m'
-  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/limitranger/admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/limitranger/admission.go
 - id: kubernetes-no-new-finalizers-can-added-if-object
   says: 'no new finalizers can be added if the object is being deleted'
   lasts: true
@@ -57,21 +57,21 @@ messages:
   run:
   - {reads: 'kubectl -n {object_ns} get {object_kind} {object} -o yaml > {object}.yaml'}
   seen: 'CephBlockPool.ceph.rook.io "replicapool" is invalid: metadata.finalizers: Forbidden: no new finalizers can be added if the object is being deleted, found new finalizers []string{"cephblockpool.ceph.rook.io"}'
-  source: https://github.com/kubernetes/apimachinery/blob/master/pkg/api/validation/objectmeta.go
+  source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/api/validation/objectmeta.go
 - id: kubernetes-precondition-failed-uid-object-meta
   says: 'Precondition failed: UID in precondition: {wanted}, UID in object meta:'
   weak: true
   means: 'the object was deleted or made anew between two steps of this program'
   cure: 'Nothing is to be done: the program looks again and goes on. Only if it repeats for hours, two programs delete and create the same object in turns.'
   seen: 'Operation cannot be fulfilled on pods "rook-ceph-osd-0-5d8f": StorageError: invalid object, Code: 4, Key: /registry/pods/rook-ceph/rook-ceph-osd-0-5d8f, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: 1f2e, UID in object meta: '
-  source: https://github.com/kubernetes/apiserver/blob/master/pkg/storage/interfaces.go
+  source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/storage/interfaces.go
 - id: kubernetes-request-entity-too-large-limit
   says: 'Request entity too large: limit is {limit}'
   lasts: true
   means: 'the object is larger than the API server takes ({limit} bytes)'
   cure: 'Split it, or keep large files out of ConfigMaps and Secrets and put them on a volume. A manifest with many objects is sent one by one; only the single large one counts.'
   seen: 'Error from server (RequestEntityTooLarge): error when creating "backup.yaml": Request entity too large: limit is 3145728'
-  source: https://github.com/kubernetes/apiserver/blob/master/pkg/endpoints/handlers/rest.go
+  source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/endpoints/handlers/rest.go
 - id: kubernetes-server-currently-unable-handle-request
   says: 'the server is currently unable to handle the request'
   means: an API service of the cluster, mostly metrics.k8s.io, does not answer
@@ -79,7 +79,7 @@ messages:
   run:
   - {changes: 'kubectl delete apiservice <name>', if: 'only if its software was removed'}
   seen: 'Error from server (ServiceUnavailable): the server is currently unable to handle the request'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
 - id: kubernetes-server-received-too-many-requests-asked-us
   says: 'the server has received too many requests and has asked us to try again later'
   means: 'the API server is overloaded and turns requests away'
@@ -87,13 +87,13 @@ messages:
   run:
   - {reads: 'kubectl get --raw /debug/api_priority_and_fairness/dump_priority_levels'}
   seen: 'the server has received too many requests and has asked us to try again later (get cephclusters.ceph.rook.io)'
-  source: https://github.com/kubernetes/apimachinery/blob/master/pkg/api/errors/errors.go
+  source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/api/errors/errors.go
 - id: kubernetes-some-content-namespace-finalizers-remaining
   says: 'Some content in the namespace has finalizers remaining'
   means: objects in the namespace wait for a controller that removes their finalizer
   cure: 'See which finalizer the message names and start its controller, for Rook the operator. ceph.rook.io/disaster-protection guards the keys of the cluster: remove it only when the data is no longer needed.'
   seen: 'Some content in the namespace has finalizers remaining: ceph.rook.io/disaster-protection in 2 resource instances'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/namespace/deletion/status_condition_utils.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/namespace/deletion/status_condition_utils.go
 - id: kubernetes-some-resources-remaining
   says: 'Some resources are remaining'
   means: objects in the namespace are not deleted because a controller still has to clean up after them
@@ -107,4 +107,4 @@ messages:
   run:
   - {changes: 'kubectl edit validatingadmissionpolicybinding <binding>', if: 'to exclude the namespaces in spec.matchResources'}
   seen: 'ValidatingAdmissionPolicy ''no-host-path'' with binding ''all'' denied request: host paths are not allowed'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/validating/dispatcher.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/validating/dispatcher.go

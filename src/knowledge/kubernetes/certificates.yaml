@@ -89,7 +89,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod <pod>', if: 'if a pod says it'}
   seen: 'error: You must be logged in to the server (the server has asked for the client to provide credentials)'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
 - id: kubernetes-user-system-anonymous
   says: 'User "system:anonymous" cannot'
   lasts: true
@@ -98,7 +98,7 @@ messages:
   run:
   - {reads: 'kubectl auth whoami'}
   seen: 'nodes is forbidden: User "system:anonymous" cannot list resource "nodes" in API group "" at the cluster scope'
-  source: https://github.com/kubernetes/apiserver/blob/master/pkg/authentication/user/user.go
+  source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/authentication/user/user.go
 - id: kubernetes-while-trying-verify-candidate-authority-certificate
   says: 'while trying to verify candidate authority certificate'
   means: 'the certificate authority of the server was made anew, and the caller still trusts the old one of the same name'
@@ -126,7 +126,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<secret>"}}}''', if: 'then'}
   - {reads: 'openssl x509 -noout -subject -ext subjectAltName -in <certificate file>', if: 'to see the names in a certificate'}
   seen: 'Get "https://rook-ceph-rgw-my-store.rook-ceph.svc:443": x509: certificate relies on legacy Common Name field, use SANs instead'
-  source: https://github.com/kubernetes/apiserver/blob/master/pkg/util/x509metrics/server_cert_deprecations.go
+  source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/util/x509metrics/server_cert_deprecations.go
 - id: kubernetes-x509-certificate-signed-unknown-authority
   says: 'x509: certificate signed by unknown authority'
   means: 'the caller does not trust the authority that signed the server''s certificate'

@@ -17,14 +17,14 @@ messages:
   means: the container ends again and again; its own log says why
   cure: 'Mend the first fault in the log of the run before: correct the setting or file that it names, or bring up the service that the container cannot reach. After OOMKilled raise its memory limit. The kubelet starts it again by itself.'
   seen: 'Back-off restarting failed container osd in pod rook-ceph-osd-0-1_rook-ceph(1)'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kuberuntime/kuberuntime_manager.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kuberuntime/kuberuntime_manager.go
 - id: kubernetes-bpf-prog-query-cgroup-device-failed
   says: 'bpf_prog_query(BPF_CGROUP_DEVICE) failed'
   lasts: true
   means: 'the kernel of the node lacks or forbids the BPF programs by which containers get their devices with cgroup v2'
   cure: '"function not implemented" or "invalid argument": boot a kernel with CONFIG_BPF_SYSCALL and CONFIG_CGROUP_BPF. "operation not permitted": the node is itself a container; run it privileged or as a virtual machine.'
   seen: 'error during container init: error setting cgroup config for procHooks process: bpf_prog_query(BPF_CGROUP_DEVICE) failed: function not implemented'
-  source: https://github.com/opencontainers/runc/blob/main/vendor/github.com/opencontainers/cgroups/devices/ebpf_linux.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/vendor/github.com/opencontainers/cgroups/devices/ebpf_linux.go
 - id: kubernetes-but-not-shared-mount
   says: 'but it is not a shared mount'
   means: the folder of the kubelet is not mounted so that mounts reach other containers
@@ -32,7 +32,7 @@ messages:
   run:
   - {changes: 'mount --make-rshared /', on: '{node}'}
   seen: 'Error: failed to generate container "1" spec: failed to generate spec: path "/var/lib/kubelet/pods" is mounted on "/" but it is not a shared mount'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/opts/spec_linux_opts.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/opts/spec_linux_opts.go
 - id: kubernetes-but-not-shared-slave-mount
   says: 'but it is not a shared or slave mount'
   means: a host folder is mounted so that new mounts do not reach this container
@@ -40,7 +40,7 @@ messages:
   run:
   - {changes: 'mount --make-rshared /', on: '{node}'}
   seen: 'failed to generate spec: path "/sys" is mounted on "/sys" but it is not a shared or slave mount'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/opts/spec_linux_opts.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/opts/spec_linux_opts.go
 - id: kubernetes-cannot-decrease-memory-limit-bytes-current-usage
   says: 'cannot decrease memory limit to {limit} bytes: current usage is {usage} bytes'
   lasts: true
@@ -50,7 +50,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell osd.{osd} config set osd_memory_target <bytes>', if: 'for an OSD, first, in the running daemon, as its memory request overrides ceph config set'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'or, to start it with the new limit'}
   seen: 'cannot decrease memory limit to 2147483648 bytes: current usage is 3221225472 bytes'
-  source: https://github.com/cri-o/cri-o/blob/main/server/container_update_resources_linux.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/server/container_update_resources_linux.go
 - id: kubernetes-cannot-enter-cgroupv2-domain-controllers
   says: 'cannot enter cgroupv2 "{path}" with domain controllers'
   lasts: true
@@ -67,14 +67,14 @@ messages:
   means: 'the host file {path} that the pod mounts does not exist on this node, and CRI-O is told not to make a folder in its place'
   cure: 'Create the file on the node, or give the hostPath volume the type File, so that the pod waits for it.'
   seen: 'cannot mount /etc/hostname: path does not exist and will cause issues as a directory'
-  source: https://github.com/cri-o/cri-o/blob/main/server/container_create_linux.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/server/container_create_linux.go
 - id: kubernetes-cannot-mounted-because-inside-proc
   says: 'cannot be mounted because it is inside /proc'
   lasts: true
   means: 'the pod mounts a file or folder below /proc of the container, which runc forbids, since it could be used to break out'
   cure: 'Mount it at another path, for example /host/proc, and tell the program to look there. Only the files of lxcfs (/proc/cpuinfo, /proc/meminfo and the like) may lie there.'
   seen: 'error mounting "/run/data" to rootfs at "/proc/data": check proc-safety of /proc/data mount: "/proc/data" cannot be mounted because it is inside /proc'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/rootfs_linux.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/rootfs_linux.go
 - id: kubernetes-cannot-open-cgroup-openat2-sys-fs-no-such
   says: 'can''t open cgroup: openat2 /sys/fs/cgroup/{...}: no such file or directory'
   lasts: true
@@ -93,7 +93,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to raise its limit in spec.resources'}
   seen: 'error updating container: cannot set the memory limit lower than its current usage: Device or resource busy'
-  source: https://github.com/containers/crun/blob/main/src/libcrun/cgroup-resources.c
+  source: https://github.com/containers/crun/blob/ba38286f7d232be8087dbd393315bb05018da68c/src/libcrun/cgroup-resources.c
 - id: kubernetes-cannot-set-spec-hostusers-false
   says: 'can''t set `spec.hostUsers: false`,'
   lasts: true
@@ -103,14 +103,14 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node'}
   seen: 'Failed to create pod sandbox: can''t set `spec.hostUsers: false`, RuntimeClass handler "runc" does not support user namespaces'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/userns/userns_manager.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/userns/userns_manager.go
 - id: kubernetes-cannot-setuid-unmapped-uid-user-namespace
   says: 'cannot setuid to unmapped uid {uid} in user namespace'
   lasts: true
   means: 'the container shall run as user {uid}, whom the node does not have: the pod has users of its own (hostUsers: false), or the node itself is an unprivileged container'
   cure: 'Choose a user below 65536 in runAsUser. If the node is a container (LXC, Proxmox, rootless), give it a larger range of users in /etc/subuid and /etc/subgid, or run the node as a virtual machine; Ceph and CSI need that anyway.'
   seen: 'runc create failed: unable to start container process: error during container init: cannot setuid to unmapped uid 1000660000 in user namespace'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/init_linux.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/init_linux.go
 - id: kubernetes-cannot-start-container-stopped
   says: 'cannot start a container that has stopped'
   means: 'runc 1.3.1 to 1.3.4 and 1.4.0 sometimes take a container that is just being created for a dead one'
@@ -119,7 +119,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'until runc is upgraded, if the pod does not recover'}
   - {reads: 'runc --version', on: '{node}'}
   seen: 'Error: failed to start containerd task "osd": cannot start a container that has stopped: unknown'
-  source: https://github.com/opencontainers/runc/blob/main/CHANGELOG.md
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/CHANGELOG.md
 - id: kubernetes-cgroup-namespaces-not-enabled-kernel
   says: 'cgroup namespaces aren''t enabled in the kernel'
   lasts: true
@@ -127,7 +127,7 @@ messages:
   cure: 'Install the standard kernel of the distribution (4.6 or later), or build yours with CONFIG_CGROUPS and CONFIG_NAMESPACES.'
   look: ['Node status.nodeInfo.kernelVersion']
   seen: 'runc create failed: cgroup namespaces aren''t enabled in the kernel'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/configs/validate/validator.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/configs/validate/validator.go
 - id: kubernetes-cgroup-some-missing-controllers
   says: 'cgroup [{...}] has some missing controllers:'
   lasts: true
@@ -136,7 +136,7 @@ messages:
   run:
   - {reads: 'cat /sys/fs/cgroup/cgroup.controllers', on: '{node}'}
   seen: '"Failed to start ContainerManager" err="invalid configuration: cgroup [\"kubepods\"] has some missing controllers: cpuset, memory"'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/cm/cgroup_v2_manager_linux.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/cm/cgroup_v2_manager_linux.go
 - id: kubernetes-cgroups-cgroup-mountpoint-does-not-exist
   says: 'cgroups: cgroup mountpoint does not exist'
   lasts: true
@@ -153,14 +153,14 @@ messages:
   run:
   - {reads: 'stat -fc %T /sys/fs/cgroup/', on: '{node}', note: 'cgroup2fs is version 2'}
   seen: 'container create failed: cgroups in hybrid mode not supported, drop all controllers from cgroupv2'
-  source: https://github.com/containers/crun/blob/main/src/libcrun/cgroup.c
+  source: https://github.com/containers/crun/blob/ba38286f7d232be8087dbd393315bb05018da68c/src/libcrun/cgroup.c
 - id: kubernetes-chdir-cwd-set-config-json-permission-denied
   says: 'chdir to cwd ("{dir}") set in config.json failed: permission denied'
   lasts: true
   means: 'the user of the container may not enter its working directory {dir}'
   cure: 'Set runAsUser to the user for whom the image was made, or workingDir to a directory that everybody may enter. If {dir} lies on a volume, fsGroup helps.'
   seen: 'runc create failed: unable to start container process: error during container init: chdir to cwd ("/home/app") set in config.json failed: permission denied'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/init_linux.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/init_linux.go
 - id: kubernetes-container-create-failed-mknod-not-directory
   says: 'container create failed: mknod `{path}`: Not a directory'
   lasts: true
@@ -179,7 +179,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to correct its limit in spec.resources'}
   seen: 'OCI runtime create failed: runc create failed: unable to start container process: container init was OOM-killed (memory limit too low?)'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/process_linux.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/process_linux.go
 - id: kubernetes-container-runtime-did-not-kill-pod-within
   says: 'Container runtime did not kill the pod within specified grace period'
   weak: true
@@ -189,7 +189,7 @@ messages:
   run:
   - {reads: 'ps -eo pid,stat,wchan:32,args | grep " D"', on: '{node}'}
   seen: 'Container runtime did not kill the pod within specified grace period.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/pod_workers.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/pod_workers.go
 - id: kubernetes-container-runtime-down
   says: 'container runtime is down'
   means: 'the container runtime (containerd or CRI-O) of this node does not answer its kubelet'
@@ -199,7 +199,7 @@ messages:
   - {disrupts: 'systemctl restart crio', on: '{node}', if: 'with CRI-O'}
   - {reads: 'journalctl -u containerd -u crio -n 50 --no-pager; df -h /var/lib', on: '{node}'}
   seen: 'KubeletNotReady container runtime is down'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/runtime.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/runtime.go
 - id: kubernetes-containerd-sock-connect
   says: '/containerd.sock: connect:'
   lasts: true
@@ -247,7 +247,7 @@ messages:
   run:
   - {disrupts: 'systemctl restart crio', on: '{node}', if: 'after setting cgroup_manager, on the drained node'}
   seen: 'cri-o configured with cgroupfs cgroup manager, but received systemd slice as parent: kubepods.slice'
-  source: https://github.com/cri-o/cri-o/blob/main/internal/config/cgmgr/cgroupfs_linux.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/config/cgmgr/cgroupfs_linux.go
 - id: kubernetes-cri-o-configured-systemd-cgroup-manager
   says: 'cri-o configured with systemd cgroup manager, but did not receive slice as parent'
   lasts: true
@@ -278,7 +278,7 @@ messages:
   - {disrupts: 'systemctl restart crio kubelet', on: '{node}', if: 'after the correction'}
   - {reads: 'grep -rn runtime /etc/crio/crio.conf /etc/crio/crio.conf.d', on: '{node}'}
   seen: 'validating runtime config: runtime validation: default_runtime set to "runc", but no runtime entry table [crio.runtime.runtimes.runc] was found'
-  source: https://github.com/cri-o/cri-o/blob/main/pkg/config/config.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/pkg/config/config.go
 - id: kubernetes-dev-null-permission-denied
   says: '/dev/null: permission denied'
   weak: true
@@ -307,7 +307,7 @@ messages:
   run:
   - {disrupts: 'systemctl restart crio', on: '{node}', if: 'if it stays although network plugin and disk are well'}
   seen: 'Failed to create pod sandbox: rpc error: code = Unknown desc = error reserving pod name k8s_rook-ceph-osd-3_rook-ceph_0 for id 7c03: name is reserved'
-  source: https://github.com/cri-o/cri-o/blob/main/internal/lib/container_server.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/lib/container_server.go
 - id: kubernetes-error-running-hook
   says: 'error running {hook} hook #{number}'
   lasts: true
@@ -316,7 +316,7 @@ messages:
   run:
   - {reads: 'ls /usr/share/containers/oci/hooks.d /etc/containers/oci/hooks.d', on: '{node}'}
   seen: 'runc create failed: unable to start container process: error during container init: error running createContainer hook #0: exit status 1, stdout: , stderr: driver not loaded'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/configs/config.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/configs/config.go
 - id: kubernetes-error-setting-rlimit-type-operation-not-permitted
   says: 'error setting rlimit type {type}: operation not permitted'
   lasts: true
@@ -325,14 +325,14 @@ messages:
   run:
   - {disrupts: 'systemctl edit containerd && systemctl restart containerd', on: '{node}', if: 'to raise LimitNOFILE of containerd (or crio)'}
   seen: 'unable to start container process: error during container init: error setting rlimits for ready process: error setting rlimit type 7: operation not permitted: unknown'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/init_linux.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/init_linux.go
 - id: kubernetes-exec-permission-denied
   says: 'exec: "{program}": permission denied'
   lasts: true
   means: 'the start program {program} of the container is not executable, or it lies on a volume that is mounted noexec'
   cure: 'Give the file the right to run (chmod +x before the image is built, defaultMode 0755 for a ConfigMap or Secret), or start it through its shell.'
   seen: 'runc create failed: unable to start container process: exec: "/scripts/start.sh": permission denied'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/init_linux.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/init_linux.go
 - id: kubernetes-expected-cgroupspath-format
   says: 'expected cgroupsPath to be of format'
   lasts: true
@@ -343,7 +343,7 @@ messages:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after setting cgroupDriver to systemd in /var/lib/kubelet/config.yaml'}
   - {changes: 'kubectl uncordon {node}', if: 'then'}
   seen: 'OCI runtime create failed: expected cgroupsPath to be of format "slice:prefix:name" for systemd cgroups, got "/kubepods/burstable/pod1/2" instead: unknown'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/specconv/spec_linux.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/specconv/spec_linux.go
 - id: kubernetes-failed-create-container-loggers
   says: 'failed to create container loggers'
   means: 'containerd cannot write the log of this container on the node: the folder of the pod below /var/log/pods was deleted, or its disk is full or read-only'
@@ -352,14 +352,14 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when /var/log can be written again'}
   - {reads: 'df -h /var/log/pods; findmnt -T /var/log/pods', on: '{node}'}
   seen: 'failed to create container loggers: failed to start container stdout logger: failed to create and open log file: open /var/log/pods/rook-ceph_csi-1/driver/0.log: no such file or directory'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/server/container_start.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/container_start.go
 - id: kubernetes-failed-create-containerd-task
   says: 'failed to create containerd task'
   weak: true
   means: the container runtime could not start the process; the words after it say why
   cure: 'Read the end of the message: a missing program, a missing host folder or a refused right.'
   seen: 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/server/container_start.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/container_start.go
 - id: kubernetes-failed-create-pod-sandbox-error-code
   says: 'Failed to create pod sandbox: rpc error: code = DeadlineExceeded'
   weak: true
@@ -378,7 +378,7 @@ messages:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"runtimeClassName":null}}}}''', if: 'if a workload of your own does without that runtime'}
   - {reads: 'crio status config | grep -A3 "crio.runtime.runtimes"', on: '{node}'}
   seen: 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to find runtime handler kata from runtime list map[crun:0xc000 runc:0xc001]'
-  source: https://github.com/cri-o/cri-o/blob/main/internal/oci/oci.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/oci/oci.go
 - id: kubernetes-failed-generate-spec-not-device-node
   says: 'failed to generate spec: not a device node'
   lasts: true
@@ -397,7 +397,7 @@ messages:
   run:
   - {reads: 'grep -l netns /proc/[0-9]*/mountinfo', on: '{node}'}
   seen: 'failed to remove network namespace for sandbox "4ab1": failed to remove netns: unlinkat /var/run/netns/cni-1f2e: device or resource busy'
-  source: https://github.com/containerd/containerd/blob/main/pkg/netns/netns_linux.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/pkg/netns/netns_linux.go
 - id: kubernetes-failed-reserve-container-name
   says: 'failed to reserve container name'
   means: an earlier try to create this container still hangs in containerd, mostly because the disk of the node is slow
@@ -405,7 +405,7 @@ messages:
   run:
   - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'if it does not end by itself'}
   seen: 'Error: failed to reserve container name "osd_rook-ceph-osd-0_rook-ceph_1_0": name is reserved for "2"'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/server/container_create.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/container_create.go
 - id: kubernetes-failed-reserve-sandbox-name
   says: 'failed to reserve sandbox name "{name}"'
   means: 'containerd is still busy with an earlier try to make this pod, mostly because the network plugin or the disk of the node is slow'
@@ -413,7 +413,7 @@ messages:
   run:
   - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'if it stays although network plugin and disk are well'}
   seen: 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to reserve sandbox name "rook-ceph-osd-3_rook-ceph_0": name "rook-ceph-osd-3_rook-ceph_0" is reserved for "7c03"'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/server/restart.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/restart.go
 - id: kubernetes-final-child-pid-pipe-eof
   says:
   - 'final child''s PID from pipe: EOF'
@@ -446,7 +446,7 @@ messages:
   means: 'the pod asks for huge pages, and the kernel of the node has no cgroup controller for them'
   cure: 'Boot a kernel with CONFIG_CGROUP_HUGETLB, or remove the limits of hugepages from the pod. Set tolerate_missing_hugetlb_controller = true in the configuration of containerd only if the limit need not be kept.'
   seen: 'failed to generate spec: huge pages limits are specified but hugetlb cgroup controller is missing. Please set tolerate_missing_hugetlb_controller to `true` to ignore this error'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/opts/spec_linux_opts.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/opts/spec_linux_opts.go
 - id: kubernetes-idmap-mounts-specified-but-oci-runtime
   says: 'idmap mounts specified but OCI runtime does not support them'
   lasts: true
@@ -456,7 +456,7 @@ messages:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node'}
   - {reads: 'runc --version; crun --version', on: '{node}'}
   seen: 'idmap mounts specified but OCI runtime does not support them. Perhaps the OCI runtime is too old'
-  source: https://github.com/cri-o/cri-o/blob/main/server/container_create_linux.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/server/container_create_linux.go
 - id: kubernetes-kernel-version-does-not-support-recursive-read
   says: 'kernel version "{version}" does not support recursive read-only mounts'
   lasts: true
@@ -466,7 +466,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for a workload of your own, to set recursiveReadOnly to IfPossible'}
   seen: 'kernel version "5.10.0" does not support recursive read-only mounts'
-  source: https://github.com/cri-o/cri-o/blob/main/pkg/config/config_linux.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/pkg/config/config_linux.go
 - id: kubernetes-kubelet-configured-not-run-host-using-cgroup
   says:
   - 'kubelet is configured to not run on a host using cgroup v1'
@@ -480,7 +480,7 @@ messages:
   - '"command failed" err="failed to run Kubelet: kubelet is configured to not run on a host using cgroup v1. cgroup v1 support is in maintenance mode"'
   - '"command failed" err="failed to validate kubelet configuration, error: kubelet is configured to not run on a host using cgroup v1. cgroup v1 support is unsupported and will be removed in a future release"'
   source:
-  - https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/cm/container_manager_linux.go
+  - https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/cm/container_manager_linux.go
   - https://github.com/kubernetes/kubelet/blob/master/config/v1beta1/types.go
 - id: kubernetes-listen-tcp-bind-permission-denied
   says: 'listen tcp {address}: bind: permission denied'
@@ -488,7 +488,7 @@ messages:
   means: 'the program wants the port in {address}, and ports below 1024 are not open to programs that do not run as root'
   cure: 'Let it listen on a higher port, and point targetPort of its Service there. Or set the sysctl net.ipv4.ip_unprivileged_port_start to "0" in securityContext.sysctls of the pod; containerd 2 does that by default.'
   seen: 'listen tcp :80: bind: permission denied'
-  source: https://github.com/containerd/containerd/blob/main/docs/containerd-2.0.md
+  source: https://github.com/containerd/containerd/blob/v2.3.4/docs/containerd-2.0.md
 - id: kubernetes-mkdir-sys-fs-cgroup-memory-cannot-allocate
   says: 'mkdir /sys/fs/cgroup/memory/{path}: cannot allocate memory'
   if: ['Node status.nodeInfo.kernelVersion has 3.10.']
@@ -510,7 +510,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'if no new sandbox comes within some minutes'}
   seen: 'runc create failed: unable to start container process: namespace path: lstat /proc/0/ns/ipc: no such file or directory: unknown'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/container_linux.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/container_linux.go
 - id: kubernetes-no-running-task-found
   says: 'no running task found: task {id} not found'
   restart_cures: true
@@ -519,14 +519,14 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'if no new sandbox comes within some minutes'}
   seen: 'failed to create containerd task: failed to get sandbox container task: no running task found: task 0f2c7f not found: not found'
-  source: https://github.com/containerd/containerd/blob/main/client/container.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/client/container.go
 - id: kubernetes-no-runtime-configured
   says: 'no runtime for "{handler}" is configured'
   means: 'the pod asks for container runtime {handler}, which the node does not have'
   cure: 'Set up {handler} in containerd on this node, or remove runtimeClassName from the pod.'
   look: ['Object spec.runtimeClassName']
   seen: 'Failed to create pod sandbox: no runtime for "nvidia" is configured'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/config/config.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/config/config.go
 - id: kubernetes-not-enough-memory-allocate-entries-fdtab
   says: 'Not enough memory to allocate {count>100000000} entries for fdtab'
   lasts: true
@@ -546,7 +546,7 @@ messages:
   run:
   - {reads: 'ls /opt/nri/plugins /etc/nri/conf.d', on: '{node}'}
   seen: 'Failed to create pod sandbox: rpc error: code = Unknown desc = NRI RunPodSandbox failed: context deadline exceeded'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/server/sandbox_run.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/sandbox_run.go
 - id: kubernetes-open-dev-pts-0-operation-not-permitted
   says: 'open /dev/pts/0: operation not permitted'
   if: ['Node status.nodeInfo.containerRuntimeVersion has containerd']
@@ -563,7 +563,7 @@ messages:
   means: 'the start program {program} of the container lacks the right to run'
   cure: 'Run chmod +x on it before the image is built, set defaultMode: 0755 if it comes from a ConfigMap or Secret, or start it through its shell.'
   seen: 'container create failed: the path `/scripts/start.sh` exists but it is not executable: Operation not permitted'
-  source: https://github.com/containers/crun/blob/main/src/libcrun/utils.c
+  source: https://github.com/containers/crun/blob/ba38286f7d232be8087dbd393315bb05018da68c/src/libcrun/utils.c
 - id: kubernetes-pleg-last-seen-active
   says: 'pleg was last seen active'
   means: the container runtime of the node answers too slowly, so the kubelet calls the node not ready
@@ -573,7 +573,7 @@ messages:
   - {disrupts: 'systemctl restart crio', on: '{node}', if: 'with CRI-O'}
   - {reads: 'ps -eo pid,stat,wchan:32,args | awk ''$2 ~ /^D/''', on: '{node}'}
   seen: 'PLEG is not healthy: pleg was last seen active 3m20s ago; threshold is 3m0s'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/pleg/generic.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/pleg/generic.go
 - id: kubernetes-privileged-container-configured-device-path-already
   says: 'privileged container was configured with a device container path that already exists on the host'
   lasts: true
@@ -583,7 +583,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for a workload of your own, to change devicePath'}
   seen: 'Error: privileged container was configured with a device container path that already exists on the host'
-  source: https://github.com/cri-o/cri-o/blob/main/internal/factory/container/device_linux.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/factory/container/device_linux.go
 - id: kubernetes-requested-but-cdi-support-explicitly-disabled
   says: 'requested but CDI support is explicitly disabled'
   lasts: true
@@ -592,7 +592,7 @@ messages:
   run:
   - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'after setting enable_cdi'}
   seen: 'CDI devices (vendor.com/device=0) requested but CDI support is explicitly disabled'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/server/container_create_linux.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/container_create_linux.go
 - id: kubernetes-requested-cgroup-controller-not-available
   says: 'the requested cgroup controller `{controller}` is not available'
   lasts: true
@@ -601,7 +601,7 @@ messages:
   run:
   - {reads: 'cat /sys/fs/cgroup/cgroup.controllers /proc/cmdline', on: '{node}'}
   seen: 'container create failed: the requested cgroup controller `cpuset` is not available'
-  source: https://github.com/containers/crun/blob/main/src/libcrun/cgroup-resources.c
+  source: https://github.com/containers/crun/blob/ba38286f7d232be8087dbd393315bb05018da68c/src/libcrun/cgroup-resources.c
 - id: kubernetes-runtime-handler-does-not-support-recursive-read
   says: 'runtime handler does not support recursive read-only mounts'
   lasts: true
@@ -611,7 +611,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for a workload of your own, to set recursiveReadOnly to IfPossible'}
   seen: 'runtime handler does not support recursive read-only mounts (hostPath="/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount")'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/opts/spec_linux_opts.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/opts/spec_linux_opts.go
 - id: kubernetes-set-memory-limit-too-low-should-least
   says: 'set memory limit {bytes} too low; should be at least {least} bytes'
   lasts: true
@@ -622,7 +622,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to correct its limit in spec.resources'}
   - {disrupts: 'kubectl -n {object_ns} set resources {workload} -c <container> --limits=memory=<size>', if: 'for a workload of your own'}
   seen: 'failed to create pod network sandbox: set memory limit 4194304 too low; should be at least 12582912 bytes'
-  source: https://github.com/cri-o/cri-o/blob/main/internal/config/cgmgr/cgmgr_linux.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/config/cgmgr/cgmgr_linux.go
 - id: kubernetes-set-propagation-invalid-argument
   says: 'set propagation for `{path}`: Invalid argument'
   lasts: true
@@ -632,7 +632,7 @@ messages:
   run:
   - {reads: 'crun --version', on: '{node}'}
   seen: 'Error: container create failed: set propagation for `/var/lib/kubelet/pods`: Invalid argument'
-  source: https://github.com/containers/crun/blob/main/NEWS
+  source: https://github.com/containers/crun/blob/ba38286f7d232be8087dbd393315bb05018da68c/NEWS
 - id: kubernetes-special-device-does-not-exist
   says: 'special device {path} does not exist'
   lasts: true
@@ -652,7 +652,7 @@ messages:
   run:
   - {disrupts: 'systemctl restart crio', on: '{node}', if: 'after adding the device to allowed_devices'}
   seen: 'device /dev/fuse is specified but is not in allowed_devices'
-  source: https://github.com/cri-o/cri-o/blob/main/internal/config/device/device_linux.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/config/device/device_linux.go
 - id: kubernetes-strict-decoding-error-unknown-field
   says: 'strict decoding error: unknown field'
   means: the object has a field that the installed definition (CRD) does not know
@@ -660,7 +660,7 @@ messages:
   run:
   - {changes: 'kubectl apply --server-side --force-conflicts -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'for a field of Rook that is spelt right, without Helm'}
   seen: 'strict decoding error: unknown field "spec.storage.storeType"'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apimachinery/pkg/runtime/error.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apimachinery/pkg/runtime/error.go
 - id: kubernetes-sys-fs-cgroup-no-space-left-device
   says: '/sys/fs/cgroup/{path}: no space left on device'
   means: 'the kernel of the node cannot make another cgroup, since removed ones are still held or the limit is reached; the disk is not full'
@@ -671,7 +671,7 @@ messages:
   - {disrupts: 'systemctl reboot', on: '{node}', if: 'then'}
   - {changes: 'kubectl uncordon {node}', if: 'when it is back'}
   seen: 'runc create failed: unable to start container process: unable to apply cgroup configuration: mkdir /sys/fs/cgroup/memory/kubepods/burstable/pod0a1b: no space left on device'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/process_linux.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/process_linux.go
 - id: kubernetes-timeout-waiting-systemd-create
   says: 'Timeout waiting for systemd to create {unit}'
   lasts: true
@@ -722,7 +722,7 @@ messages:
   run:
   - {reads: 'crun --version', on: '{node}'}
   seen: 'Error: container create failed: unknown version specified'
-  source: https://github.com/containers/crun/blob/main/NEWS
+  source: https://github.com/containers/crun/blob/ba38286f7d232be8087dbd393315bb05018da68c/NEWS
 - id: kubernetes-unsafe-procfs-detected
   says: 'unsafe procfs detected'
   lasts: true
@@ -738,7 +738,7 @@ messages:
   run:
   - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'after setting restrict_oom_score_adj'}
   seen: 'runc create failed: unable to start container process: nsexec[2188]: failed to update /proc/self/oom_score_adj: Permission denied'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/nsenter/nsexec.c
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/nsenter/nsexec.c
 - id: kubernetes-user-namespaces-not-enabled-kernel
   says: 'user namespaces aren''t enabled in the kernel'
   lasts: true
@@ -748,7 +748,7 @@ messages:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node'}
   - {reads: 'sysctl user.max_user_namespaces', on: '{node}'}
   seen: 'runc create failed: user namespaces aren''t enabled in the kernel'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/configs/validate/validator.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/configs/validate/validator.go
 - id: kubernetes-user-namespaces-not-supported-runtime
   says: 'user namespaces is not supported by the runtime'
   lasts: true
@@ -776,11 +776,11 @@ messages:
   run:
   - {disrupts: 'crictl rm -f <id>', on: '{node}', if: 'with the id of the old container in the message'}
   seen: 'Error: error creating container storage: the container name "k8s_osd_rook-ceph-osd-0_rook-ceph_1_0" is already in use by 5d3f. You have to remove that container to be able to reuse that name: that name is already in use'
-  source: https://github.com/cri-o/cri-o/blob/main/vendor/go.podman.io/storage/containers.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/vendor/go.podman.io/storage/containers.go
 - id: kubernetes-you-trying-mount-directory-onto-file
   says: 'Are you trying to mount a directory onto a file'
   lasts: true
   means: 'a folder is mounted where the container has a file, or the other way round, mostly since a host path was made as an empty folder'
   cure: 'Look at the path in the message on the node. If it is an empty folder where a file belongs, remove it and put the file there; correct hostPath, subPath or mountPath of the pod at its source.'
   seen: 'error mounting "/var/lib/kubelet/pods/1/volume-subpaths/config/app/0" to rootfs at "/etc/app.conf": not a directory: unknown: Are you trying to mount a directory onto a file (or vice-versa)? Check if the specified host path exists and is the expected type'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/rootfs_linux.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/rootfs_linux.go

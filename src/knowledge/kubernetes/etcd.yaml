@@ -12,7 +12,7 @@ messages:
   means: 'etcd lost its leader at that moment, mostly because its disk or the network between its members is slow'
   cure: 'One such message is harmless. If they come again and again, give etcd a fast disk that nobody else uses (no Ceph OSD on it), and look at etcd_disk_wal_fsync_duration_seconds.'
   seen: 'rpc error: code = Unavailable desc = etcdserver: leader changed'
-  source: https://github.com/ceph/ceph-csi/blob/devel/vendor/go.etcd.io/etcd/api/v3/v3rpc/rpctypes/error.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/vendor/go.etcd.io/etcd/api/v3/v3rpc/rpctypes/error.go
 - id: kubernetes-etcdserver-request-timed-out
   says: 'etcdserver: request timed out'
   means: the database of the control plane (etcd) is too slow, mostly because of its disk
@@ -25,7 +25,7 @@ messages:
   means: 'an object is larger than etcd takes in one request (1.5 MiB)'
   cure: 'Make the object smaller: remove what has piled up in its annotations or status, or split the ConfigMap, Secret or custom resource. Raise --max-request-bytes of etcd only if nothing else helps.'
   seen: 'Error from server: etcdserver: request is too large'
-  source: https://github.com/ceph/ceph-csi/blob/devel/vendor/go.etcd.io/etcd/api/v3/v3rpc/rpctypes/error.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/vendor/go.etcd.io/etcd/api/v3/v3rpc/rpctypes/error.go
 - id: kubernetes-leader-election-lost
   says: 'leader election lost'
   weak: true
@@ -76,7 +76,7 @@ messages:
   means: 'the API server could not count a ResourceQuota in time, as etcd is slow or very many objects are made at once'
   cure: 'What was refused is tried again by its controller. If it goes on, look at the disks of etcd, and at what makes so many objects in this namespace.'
   seen: 'Internal error occurred: resource quota evaluation timed out'
-  source: https://github.com/kubernetes/apiserver/blob/master/pkg/admission/plugin/resourcequota/controller.go
+  source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/admission/plugin/resourcequota/controller.go
 - id: kubernetes-trying-send-message-larger-than-max-vs
   says: 'trying to send message larger than max ({size} vs. 2097152)'
   lasts: true

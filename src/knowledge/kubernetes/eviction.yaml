@@ -7,7 +7,7 @@ messages:
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if no pod needs what is in its emptyDir'}
   seen: 'error: unable to drain node "worker-1" due to error: cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): rook-ceph/csi-rbdplugin-x2x4z, continuing command...'
-  source: https://github.com/kubernetes/kubectl/blob/master/pkg/drain/filters.go
+  source: https://github.com/kubernetes/kubectl/blob/v0.37.3/pkg/drain/filters.go
 - id: kubernetes-cannot-delete-pods-declare-no-controller-use
   says: 'cannot delete Pods that declare no controller (use --force to override)'
   lasts: true
@@ -17,7 +17,7 @@ messages:
   - {reads: 'kubectl -n <namespace> get pod <pod> -o yaml > <pod>.yaml', if: 'for each pod that is needed again'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data --force', if: 'then'}
   seen: 'error: unable to drain node "worker-1" due to error: cannot delete Pods that declare no controller (use --force to override): default/debug, continuing command...'
-  source: https://github.com/kubernetes/kubectl/blob/master/pkg/drain/filters.go
+  source: https://github.com/kubernetes/kubectl/blob/v0.37.3/pkg/drain/filters.go
 - id: kubernetes-cannot-delete-pods-local-storage-use-emptydir
   says: 'cannot delete Pods with local storage (use --delete-emptydir-data to override)'
   lasts: true
@@ -26,7 +26,7 @@ messages:
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if no pod needs what is in its emptyDir'}
   seen: 'error: unable to drain node "worker-1" due to error: cannot delete Pods with local storage (use --delete-emptydir-data to override): rook-ceph/rook-ceph-mgr-a-5d8f9c7b6-x2x4z, continuing command...'
-  source: https://github.com/kubernetes/kubectl/blob/master/pkg/drain/filters.go
+  source: https://github.com/kubernetes/kubectl/blob/v0.37.3/pkg/drain/filters.go
 - id: kubernetes-drain-node-delete-manager-checkpoint-file
   says: 'please drain this node and delete the {kind} manager checkpoint file'
   lasts: true
@@ -43,7 +43,7 @@ messages:
   means: the container wrote more to its own file system than its limit allows
   cure: 'Raise the limit for ephemeral-storage at the source, or find what writes: mostly log files inside the container.'
   seen: 'Container log-collector exceeded its local ephemeral storage limit "1Gi".'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/eviction/helpers.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/eviction/helpers.go
 - id: kubernetes-node-condition
   says: 'The node had condition: ['
   means: the node refused the pod because of pressure on memory, disk or processes
@@ -51,7 +51,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'to remove the failed pod'}
   seen: 'Pod was rejected: The node had condition: [DiskPressure].'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/eviction/helpers.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/eviction/helpers.go
 - id: kubernetes-node-low-resource
   says: 'The node was low on resource: {resource}'
   means: the kubelet stopped pods because the node ran out of memory or disk space
@@ -59,13 +59,13 @@ messages:
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'for ephemeral-storage, if images can be pulled again'}
   seen: 'The node was low on resource: ephemeral-storage. Threshold quantity: 10Gi, available: 9Gi.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/eviction/helpers.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/eviction/helpers.go
 - id: kubernetes-pod-ephemeral-local-storage-usage-exceeds-total
   says: 'Pod ephemeral local storage usage exceeds the total limit of containers'
   means: 'the containers of the pod together wrote more to the node''s disk than their limits allow'
   cure: Raise the limits for ephemeral-storage at the source, or find what writes.
   seen: 'Pod ephemeral local storage usage exceeds the total limit of containers 1Gi.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/eviction/helpers.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/eviction/helpers.go
 - id: kubernetes-pod-more-than-one-poddisruptionbudget-eviction
   says: 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support'
   lasts: true
@@ -80,7 +80,7 @@ messages:
   means: 'the temporary volume {volume} of the pod is full'
   cure: Raise its sizeLimit at the source, or find what fills it.
   seen: 'Usage of EmptyDir volume "tmp" exceeds the limit "1Gi".'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/eviction/helpers.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/eviction/helpers.go
 - id: kubernetes-when-evicting-pods-n-global-timeout-reached
   says: 'error when evicting pods/"{pod}" -n "{namespace}": global timeout reached'
   unless: 'rook-ceph-'
@@ -90,4 +90,4 @@ messages:
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'when its budget allows a disruption again'}
   seen: 'error when evicting pods/"db-0" -n "default": global timeout reached: 5m0s'
-  source: https://github.com/kubernetes/kubectl/blob/master/pkg/drain/drain.go
+  source: https://github.com/kubernetes/kubectl/blob/v0.37.3/pkg/drain/drain.go

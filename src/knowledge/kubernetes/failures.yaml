@@ -27,7 +27,7 @@ failures:
   run:
   - {changes: 'kubectl -n {object_ns} edit resourcequota'}
   seen: 'pods "rook-ceph-detect-version-x" is forbidden: failed quota: compute: must specify limits.cpu for: cmd-reporter,init-copy-binaries'
-  source: https://github.com/kubernetes/apiserver/blob/master/pkg/admission/plugin/resourcequota/controller.go
+  source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/admission/plugin/resourcequota/controller.go
 - id: kubernetes-pod-creation-failed-calling-webhook
   step: pod-creation
   says: ['failed calling webhook']
@@ -64,7 +64,7 @@ failures:
   - {changes: 'kubectl create priorityclass <name> --value=<priority>', if: 'to create it'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'or, to correct spec.priorityClassNames'}
   seen: 'Error creating: pods "rook-ceph-osd-1-77-x" is forbidden: no PriorityClass with name storage-high was found'
-  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/priority/admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/priority/admission.go
 - id: kubernetes-pod-creation-maximum-memory-usage
   step: pod-creation
   says: ['maximum memory usage', 'maximum cpu usage', 'minimum memory usage', 'minimum cpu usage']
@@ -73,14 +73,14 @@ failures:
   run:
   - {changes: 'kubectl -n {object_ns} edit limitrange'}
   seen: 'Error creating: pods "rook-ceph-osd-0-5d9c-1" is forbidden: maximum memory usage per Container is 2Gi, but limit is 4Gi'
-  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/limitranger/admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/limitranger/admission.go
 - id: kubernetes-pod-creation-being-terminated
   step: pod-creation
   says: ['being terminated']
   means: its namespace is being deleted
   cure: find out who deletes the namespace; what Rook protects by finalizers is still there
   seen: 'pods "rook-ceph-mon-a" is forbidden: unable to create new content in namespace rook-ceph because it is being terminated'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go
 - id: kubernetes-placement-taint
   step: placement
   says: ['node.kubernetes.io/out-of-service']
@@ -90,7 +90,7 @@ failures:
   run:
   - {changes: 'kubectl taint node {node} node.kubernetes.io/out-of-service-', if: 'only when the node was rebooted and is Ready'}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/out-of-service: nodeshutdown}.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-placement-node-kubernetes-network-unavailable
   step: placement
   says: ['node.kubernetes.io/network-unavailable']
@@ -98,7 +98,7 @@ failures:
   means: a node that could take it has no network
   cure: 'look at the CNI''s agent on that node'
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/network-unavailable: }.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-placement-node
   step: placement
   says: ['node.kubernetes.io/unreachable']
@@ -106,7 +106,7 @@ failures:
   means: a node that could take it is unreachable
   cure: bring the unreachable node back
   seen: '0/3 nodes are available: 1 node(s) had untolerated taint {node.kubernetes.io/unreachable: }.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-placement-node-kubernetes-not-ready
   step: placement
   says: ['node.kubernetes.io/not-ready']
@@ -114,7 +114,7 @@ failures:
   means: a node that could take it is not Ready
   cure: bring the node back
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/not-ready: }.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-placement-unschedulable
   step: placement
   says: ['were unschedulable', 'node.kubernetes.io/unschedulable']
@@ -124,21 +124,21 @@ failures:
   run:
   - {changes: 'kubectl uncordon {node}', if: 'if no maintenance is going on'}
   seen: '0/3 nodes are available: 1 node(s) were unschedulable.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/nodeunschedulable/node_unschedulable.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodeunschedulable/node_unschedulable.go
 - id: kubernetes-placement-unbound-immediate-persistentvolumeclaims
   step: placement
   says: ['unbound immediate PersistentVolumeClaims']
   means: its PersistentVolumeClaim is not bound
   cure: look at the PVC and its StorageClass
   seen: '0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
 - id: kubernetes-placement-volume-node-affinity-conflict
   step: placement
   says: ['volume node affinity conflict']
   means: its volume is where the pod may not run
   cure: make its placement and the zone of its volume agree
   seen: '0/3 nodes are available: 3 node(s) had volume node affinity conflict.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/binder.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/binder.go
 - id: kubernetes-placement-insufficient
   step: placement
   says: [Insufficient]
@@ -146,7 +146,7 @@ failures:
   cure: free resources, add a node, or lower the request
   setting: resources
   seen: '0/3 nodes are available: 3 Insufficient cpu.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/noderesources/fit.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/noderesources/fit.go
 - id: kubernetes-placement-free-ports
   step: placement
   says: ['free ports']
@@ -154,14 +154,14 @@ failures:
   cure: find the other pod on the host network that holds the port
   setting: hostNetwork
   seen: '0/3 nodes are available: 3 node(s) didn''t have free ports for the requested pod ports.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/nodeports/node_ports.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodeports/node_ports.go
 - id: kubernetes-placement-too-many-pods
   step: placement
   says: ['Too many pods']
   means: its nodes are full of pods
   cure: 'add a node or raise the kubelet''s limit of pods'
   seen: '0/1 nodes are available: 1 Too many pods.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/noderesources/fit.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/noderesources/fit.go
 - id: kubernetes-placement-topology-spread-constraints
   step: placement
   says: ['topology spread constraints']
@@ -169,7 +169,7 @@ failures:
   cure: add a node in the domain that has too few, or loosen the constraint
   setting: affinity
   seen: '0/3 nodes are available: 3 node(s) didn''t match pod topology spread constraints.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/podtopologyspread/plugin.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/podtopologyspread/plugin.go
 - id: kubernetes-placement-anti-affinity
   step: placement
   says: ['anti-affinity']
@@ -177,7 +177,7 @@ failures:
   cure: 'add a node: two of this kind may not share one'
   setting: affinity
   seen: '0/3 nodes are available: 3 node(s) didn''t match pod anti-affinity rules.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
 - id: kubernetes-placement-selector
   step: placement
   says: ['node affinity/selector']
@@ -186,7 +186,7 @@ failures:
   cure: 'compare the nodes'' labels with its placement'
   setting: affinity
   seen: '0/3 nodes are available: 3 node(s) didn''t match Pod''s node affinity/selector.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go
 - id: kubernetes-placement-untolerated-taint
   step: placement
   says: ['untolerated taint']
@@ -194,14 +194,14 @@ failures:
   cure: give it a toleration, or take the taint off
   setting: tolerations
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {dedicated: storage}.'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: kubernetes-image-pull-no-match-platform
   step: image-pull
   says: ['no match for platform', 'exec format error', 'no matching manifest']
   means: 'it is not built for this node''s processor'
   cure: 'use an image for the node''s architecture'
   seen: 'failed to pull and unpack image "example.com/ceph:v19": no match for platform in manifest: not found'
-  source: https://github.com/containerd/containerd/blob/main/core/images/image.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/images/image.go
 - id: kubernetes-image-pull-image
   step: image-pull
   says: ['manifest unknown', ': not found', 'name unknown']
@@ -240,7 +240,7 @@ failures:
   means: its name is not valid
   cure: correct the image where it is set
   seen: 'Failed to apply default image tag "quay.io/ceph/Ceph:v19.2.3": couldn''t parse image name "quay.io/ceph/Ceph:v19.2.3": invalid reference format: repository name (ceph/Ceph) must be lowercase'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/util/parsers/parsers.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/util/parsers/parsers.go
 - id: kubernetes-image-pull-no-space-left
   step: image-pull
   says: ['no space left']
@@ -249,7 +249,7 @@ failures:
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
   seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.3": copying system image from manifest list: writing blob: storing blob to file "/var/tmp/storage1234/1": write /var/tmp/storage1234/1: no space left on device'
-  source: https://github.com/cri-o/cri-o/blob/main/vendor/go.podman.io/image/v5/storage/storage_dest.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/vendor/go.podman.io/image/v5/storage/storage_dest.go
 - id: kubernetes-host-limit-fs-aio-max-nr
   step: host-limit
   says: ['io_setup(2) failed with EAGAIN', 'increasing /proc/sys/fs/aio-max-nr']
@@ -259,7 +259,7 @@ failures:
   run:
   - {changes: 'sudo sh -c ''echo fs.aio-max-nr=1048576 > /etc/sysctl.d/90-ceph-aio.conf'' && sudo sysctl --system', on: '{node}'}
   seen: bdev(0x56212de88700 /var/lib/ceph/osd/ceph-0//block) _aio_start io_setup(2) failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr
-  source: https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: kubernetes-host-limit-open-files
   step: host-limit
   says: ['Too many open files']
@@ -280,7 +280,7 @@ failures:
   - {reads: 'sysctl kernel.pid_max kernel.threads-max; systemctl show containerd kubelet -p TasksMax', on: '{node}'}
   - {changes: 'sudo sh -c ''echo kernel.pid_max=4194303 > /etc/sysctl.d/90-ceph-pids.conf'' && sudo sysctl --system', on: '{node}', if: 'if it is kernel.pid_max'}
   seen: 'Thread::try_create(): pthread_create failed with error 11'
-  source: https://github.com/ceph/ceph/blob/main/src/common/Thread.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/Thread.cc
 - id: kubernetes-node-room-memory-pressure
   step: node-room
   says: [MemoryPressure]

@@ -8,7 +8,7 @@ messages:
   - {disrupts: 'helm -n <namespace> rollback <release> <last good revision>', if: 'if nobody runs Helm for it now'}
   - {reads: 'helm list -A --pending'}
   seen: 'Helm upgrade failed for release rook-ceph/rook-ceph with chart rook-ceph@v1.18.2: another operation (install/upgrade/rollback) is in progress'
-  source: https://github.com/helm/helm/blob/main/pkg/action/action.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/action.go
 - id: kubernetes-cannot-overwrite-table-non
   says: 'cannot overwrite table with non table for {key}'
   lasts: true
@@ -17,14 +17,14 @@ messages:
   run:
   - {reads: 'helm show values rook-release/rook-ceph-cluster'}
   seen: 'coalesce.go:286: warning: cannot overwrite table with non table for rook-ceph-cluster.cephClusterSpec.dashboard (map[enabled:true ssl:true])'
-  source: https://github.com/helm/helm/blob/main/pkg/chart/common/util/coalesce.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/chart/common/util/coalesce.go
 - id: kubernetes-cannot-use-server-side-apply-force-replace
   says: 'cannot use server-side apply and force replace together'
   lasts: true
   means: 'Helm 4 applies on the server by default, which excludes --force-replace (formerly --force)'
   cure: 'Leave --force-replace out: it overwrites whole objects, together with what the operator of Rook has written into them. To overwrite fields of others use --force-conflicts.'
   seen: 'UPGRADE FAILED: invalid operation: cannot use server-side apply and force replace together'
-  source: https://github.com/helm/helm/blob/main/pkg/kube/client.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/kube/client.go
 - id: kubernetes-chart-matching-not-found-index
   says: 'chart "{chart}" matching {version} not found in {repo} index'
   lasts: true
@@ -34,14 +34,14 @@ messages:
   - {changes: 'helm repo update'}
   - {reads: 'helm search repo {chart} --versions | head'}
   seen: 'INSTALLATION FAILED: chart "rook-ceph" matching 1.99 not found in rook-release index. (try ''helm repo update''): no chart version found for rook-ceph-1.99'
-  source: https://github.com/helm/helm/blob/main/pkg/downloader/chart_downloader.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/downloader/chart_downloader.go
 - id: kubernetes-chart-requires-kubeversion-incompatible-kubernetes
   says: 'chart requires kubeVersion: {wanted} which is incompatible with Kubernetes {version}'
   lasts: true
   means: 'this release of the chart does not support Kubernetes {version}'
   cure: 'Upgrade Kubernetes, or take an older release of the chart whose notes name yours. Where the version has a suffix (-gke, +rke2) that the chart does not expect, a newer patch of the chart mostly helps.'
   seen: 'Error: UPGRADE FAILED: chart requires kubeVersion: >=1.30.0 which is incompatible with Kubernetes v1.28.9'
-  source: https://github.com/helm/helm/blob/main/pkg/action/action.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/action.go
 - id: kubernetes-cluster-unreachable
   says: 'kubernetes cluster unreachable'
   weak: true
@@ -52,7 +52,7 @@ messages:
   - {changes: 'export KUBECONFIG=/etc/rancher/rke2/rke2.yaml', if: 'on RKE2'}
   - {reads: 'kubectl config view --minify'}
   seen: 'Error: INSTALLATION FAILED: kubernetes cluster unreachable: Get "http://localhost:8080/version": dial tcp 127.0.0.1:8080: connect: connection refused'
-  source: https://github.com/helm/helm/blob/main/pkg/kube/client.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/kube/client.go
 - id: kubernetes-conflict-occurred-while-applying-object
   says: 'conflict occurred while applying object'
   unless: 'with "rook"'
@@ -62,7 +62,7 @@ messages:
   run:
   - {disrupts: 'helm -n <namespace> upgrade <release> <chart> --version <version> -f <values> --force-conflicts', if: 'if the value of the chart shall win'}
   seen: 'UPGRADE FAILED: conflict occurred while applying object rook-ceph/rook-ceph ceph.rook.io/v1, Kind=CephCluster: Apply failed with 1 conflict: conflict with "kubectl-edit" using ceph.rook.io/v1: .spec.mon.count'
-  source: https://github.com/helm/helm/blob/main/pkg/kube/client.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/kube/client.go
 - id: kubernetes-corrupted-release-record-you-must-manually-delete
   says: 'corrupted release record. You must manually delete the resources'
   lasts: true
@@ -72,7 +72,7 @@ messages:
   - {disrupts: 'helm -n <namespace> rollback <release> <revision>', if: 'if there is an earlier revision'}
   - {reads: 'helm -n <namespace> history <release>', if: 'to list the revisions'}
   seen: 'Error: uninstallation completed with 1 error(s): corrupted release record. You must manually delete the resources: YAML parse error'
-  source: https://github.com/helm/helm/blob/main/pkg/action/uninstall.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/uninstall.go
 - id: kubernetes-current-release-manifest-contains-removed-kubernetes
   says: 'current release manifest contains removed kubernetes api(s)'
   lasts: true
@@ -81,7 +81,7 @@ messages:
   run:
   - {changes: 'helm mapkubeapis <release> --namespace <namespace>', if: 'with the plugin mapkubeapis'}
   seen: 'UPGRADE FAILED: current release manifest contains removed kubernetes api(s) for this kubernetes version and it is therefore unable to build the kubernetes objects for performing the diff. error from kubernetes: resource mapping not found'
-  source: https://github.com/helm/helm/blob/main/pkg/action/upgrade.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/upgrade.go
 - id: kubernetes-destination-table-ignoring-non-value
   says: 'destination for {key} is a table. Ignoring non-table value'
   lasts: true
@@ -90,14 +90,14 @@ messages:
   run:
   - {reads: 'helm show values rook-release/rook-ceph'}
   seen: 'coalesce.go:289: warning: destination for rook-ceph.csi.csiAddons is a table. Ignoring non-table value (true)'
-  source: https://github.com/helm/helm/blob/main/pkg/chart/common/util/coalesce.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/chart/common/util/coalesce.go
 - id: kubernetes-find-previously-successful-release-when-attempting
   says: 'unable to find a previously successful release when attempting to rollback'
   lasts: true
   means: 'the upgrade by Helm failed, and there is no good release to go back to'
   cure: 'Nothing was taken back: the cluster stands as the failed upgrade left it. Repair what the first part of the message names, and upgrade again without --atomic or --rollback-on-failure.'
   seen: 'UPGRADE FAILED: unable to find a previously successful release when attempting to rollback. original upgrade error: context deadline exceeded'
-  source: https://github.com/helm/helm/blob/main/pkg/action/upgrade.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/upgrade.go
 - id: kubernetes-found-chart-yaml-but-missing-charts-directory
   says: 'found in Chart.yaml, but missing in charts/ directory:'
   lasts: true
@@ -106,7 +106,7 @@ messages:
   run:
   - {changes: 'helm dependency build', if: 'in the folder of the chart'}
   seen: 'INSTALLATION FAILED: an error occurred while checking for chart dependencies. You may need to run ''helm dependency build'' to fetch missing dependencies: found in Chart.yaml, but missing in charts/ directory: library, ceph-csi-operator'
-  source: https://github.com/helm/helm/blob/main/pkg/action/install.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/install.go
 - id: kubernetes-invalid-required-value
   says: '{kind}.{group}.{domain} "{name}" is invalid: {...}Required value'
   unless: '.k8s.io "'
@@ -135,7 +135,7 @@ messages:
   run:
   - {changes: 'helm repo add rook-release https://charts.rook.io/release'}
   seen: 'Error: looks like "https://charts.rook.io" is not a valid chart repository or cannot be reached: failed to fetch https://charts.rook.io/index.yaml : 404 Not Found'
-  source: https://github.com/helm/helm/blob/main/pkg/cmd/repo_add.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/cmd/repo_add.go
 - id: kubernetes-name-still-use
   says: 'a name that is still in use'
   lasts: true
@@ -144,7 +144,7 @@ messages:
   run:
   - {disrupts: 'helm -n <namespace> upgrade <release> <chart> -f <values>', if: 'for the release that exists'}
   seen: 'Error: INSTALLATION FAILED: cannot re-use a name that is still in use'
-  source: https://github.com/helm/helm/blob/main/pkg/action/install.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/install.go
 - id: kubernetes-namespace-exists-cannot-imported-into-current
   says: '{kind} "{name}" in namespace "{where}" exists and cannot be imported into the current release'
   lasts: true
@@ -154,7 +154,7 @@ messages:
   - {changes: 'kubectl -n {where} label {kind} {name} --overwrite app.kubernetes.io/managed-by=Helm'}
   - {changes: 'kubectl -n {where} annotate {kind} {name} --overwrite meta.helm.sh/release-name=<release> meta.helm.sh/release-namespace=<its namespace>', if: 'with the release that shall own it'}
   seen: 'INSTALLATION FAILED: Unable to continue with install: ServiceAccount "rook-ceph-osd" in namespace "rook-ceph" exists and cannot be imported into the current release: invalid ownership metadata; label validation error: missing key "app.kubernetes.io/managed-by": must be set to "Helm"'
-  source: https://github.com/helm/helm/blob/main/pkg/action/validate.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/validate.go
 - id: kubernetes-namespace-exists-cannot-imported-into-made-hand-another
   says: '{kind} "{name}" in namespace "" exists and cannot be imported into the current release'
   lasts: true
@@ -164,7 +164,7 @@ messages:
   - {changes: 'kubectl label {kind} {name} --overwrite app.kubernetes.io/managed-by=Helm'}
   - {changes: 'kubectl annotate {kind} {name} --overwrite meta.helm.sh/release-name=<release> meta.helm.sh/release-namespace=<its namespace>', if: 'with the release that shall own it'}
   seen: 'INSTALLATION FAILED: Unable to continue with install: ClusterRole "rook-ceph-system" in namespace "" exists and cannot be imported into the current release: invalid ownership metadata'
-  source: https://github.com/helm/helm/blob/main/pkg/action/validate.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/validate.go
 - id: kubernetes-nil-pointer-evaluating-interface
   says: 'nil pointer evaluating interface'
   weak: true
@@ -184,14 +184,14 @@ messages:
   - {disrupts: 'helm -n <namespace> upgrade --install <release> <chart> -f <values>', if: 'after the repair'}
   - {reads: 'helm list -A --failed'}
   seen: 'UPGRADE FAILED: "rook-ceph" has no deployed releases'
-  source: https://github.com/helm/helm/blob/main/pkg/storage/driver/driver.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/storage/driver/driver.go
 - id: kubernetes-resource-not-ready-status-message
   says: 'resource {kind}/{namespace}/{name} not ready. status: {status}, message:'
   weak: true
   means: 'Helm waits for {kind} {name}, which was not ready in time'
   cure: 'See what holds up {kind} {name} itself; Helm has applied everything already. For the charts of Rook install without --wait, since Ceph takes longer.'
   seen: 'UPGRADE FAILED: resource Deployment/rook-ceph/rook-ceph-operator not ready. status: InProgress, message: Available: 0/1'
-  source: https://github.com/helm/helm/blob/main/pkg/kube/statuswait.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/kube/statuswait.go
 - id: kubernetes-retrieve-complete-list-server-apis-stale
   says: 'unable to retrieve the complete list of server APIs: {group}: stale GroupVersion discovery'
   lasts: true
@@ -207,7 +207,7 @@ messages:
   means: 'the upgrade by Helm was not ready in time or failed, and --{flag} took it back'
   cure: 'Charts of Rook come back half done that way, since the operator goes on with Ceph on its own time. Upgrade without --{flag} and --wait, and follow the status of the CephCluster. The end of the message says what failed.'
   seen: 'UPGRADE FAILED: release rook-ceph-cluster failed, and has been rolled back due to atomic being set: timed out waiting for the condition'
-  source: https://github.com/helm/helm/blob/release-3.19/pkg/action/upgrade.go
+  source: https://github.com/helm/helm/blob/v3.19.5/pkg/action/upgrade.go
 - id: kubernetes-server-orphaned-api-service
   says: 'the kubernetes server has an orphaned API service'
   lasts: true
@@ -216,14 +216,14 @@ messages:
   run:
   - {changes: 'kubectl delete apiservice <name>', if: 'only if its program was removed'}
   seen: 'level=WARN msg="the kubernetes server has an orphaned API service" error="unable to retrieve the complete list of server APIs: metrics.k8s.io/v1beta1"'
-  source: https://github.com/helm/helm/blob/main/pkg/action/action.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/action.go
 - id: kubernetes-too-long-1048576-bytes
   says: 'Too long: {...} 1048576 bytes'
   lasts: true
   means: 'a Secret or ConfigMap is larger than 1 MiB, which Kubernetes does not store; for a Helm release that means a chart with too many or too large files'
   cure: 'Take large files (dashboards, archives, the folder .git) out of the chart with .helmignore, or split the chart. For other objects divide the content, or put it into a volume.'
   seen: 'Secret "sh.helm.release.v1.storage.v3" is invalid: data: Too long: may not be more than 1048576 bytes'
-  source: https://github.com/kubernetes/apimachinery/blob/master/pkg/util/validation/field/errors.go
+  source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/util/validation/field/errors.go
 - id: kubernetes-unable-build-kubernetes-objects-current-release
   says: 'unable to build kubernetes objects from current release manifest'
   lasts: true
@@ -232,7 +232,7 @@ messages:
   run:
   - {changes: 'helm mapkubeapis <release> --namespace <namespace>', if: 'with the plugin mapkubeapis'}
   seen: 'UPGRADE FAILED: unable to build kubernetes objects from current release manifest …'
-  source: https://github.com/helm/helm/blob/main/pkg/action/upgrade.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/upgrade.go
 - id: kubernetes-uninstall-release-not-loaded-not-found
   says: 'uninstall: Release not loaded: {release}: release: not found'
   lasts: true
@@ -241,14 +241,14 @@ messages:
   run:
   - {reads: 'helm list -A -a'}
   seen: 'Error: uninstall: Release not loaded: rook-ceph: release: not found'
-  source: https://github.com/helm/helm/blob/main/pkg/action/uninstall.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/uninstall.go
 - id: kubernetes-uninstalled-due-being-set
   says: 'has been uninstalled due to {flag} being set'
   weak: true
   means: 'the installation by Helm was not ready in time or failed, and --{flag} removed it again'
   cure: 'Install the charts of Rook without --{flag} and --wait, since Ceph needs longer than Helm waits. See first whether a CephCluster is left that is being deleted: it must be gone, and /var/lib/rook of the nodes empty, before a new cluster is made.'
   seen: 'INSTALLATION FAILED: release rook-ceph-cluster failed, and has been uninstalled due to atomic being set: context deadline exceeded'
-  source: https://github.com/helm/helm/blob/release-3.19/pkg/action/install.go
+  source: https://github.com/helm/helm/blob/v3.19.5/pkg/action/install.go
 - id: kubernetes-updates-statefulset-spec-fields-other
   says: 'updates to statefulset spec for fields other than'
   lasts: true
@@ -264,7 +264,7 @@ messages:
   means: 'a job that the chart runs before or after an upgrade failed, so Helm stopped there'
   cure: 'Read the log of that job''s pod; if it is gone, run the upgrade again and watch the pods of the namespace. Then cure what the log says and upgrade again.'
   seen: 'Error: UPGRADE FAILED: pre-upgrade hooks failed: job failed: BackoffLimitExceeded'
-  source: https://github.com/helm/helm/blob/main/pkg/action/upgrade.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/upgrade.go
 - id: kubernetes-values-do-not-meet-specifications-schema
   says: 'values don''t meet the specifications of the schema'
   lasts: true
@@ -273,7 +273,7 @@ messages:
   run:
   - {reads: 'helm show values <chart> --version <version>', if: 'for the values that this release knows'}
   seen: 'INSTALLATION FAILED: values don''t meet the specifications of the schema(s) in the following chart(s):'
-  source: https://github.com/helm/helm/blob/main/pkg/chart/common/util/values.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/chart/common/util/values.go
 - id: kubernetes-yaml-parse-error
   says: 'YAML parse error on {file}'
   lasts: true
@@ -282,4 +282,4 @@ messages:
   run:
   - {reads: 'helm template <release> <chart> -f <values> --debug', if: 'with the same values'}
   seen: 'Error: YAML parse error on rook-ceph-cluster/templates/cephcluster.yaml: error converting YAML to JSON: yaml: line 42: did not find expected key'
-  source: https://github.com/helm/helm/blob/main/pkg/release/v1/util/manifest_sorter.go
+  source: https://github.com/helm/helm/blob/v4.2.4/pkg/release/v1/util/manifest_sorter.go

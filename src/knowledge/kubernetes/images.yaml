@@ -36,14 +36,14 @@ messages:
   run:
   - {changes: 'crictl pull {image}', on: '{node}'}
   seen: 'cancel pulling image quay.io/ceph/ceph:v19.2.3 because of no progress in 5m0s'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/server/images/image_pull.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/images/image_pull.go
 - id: kubernetes-cannot-evict-pod-would-violate-disruption-budget
   says: 'Cannot evict pod as it would violate the pod''s disruption budget'
   weak: true
   means: 'the pod must not stop now: data or quorum would be lost with it'
   cure: 'Wait until "ceph status" shows all placement groups active+clean, and drain one failure domain at a time. Rook opens the budget again by itself. Do not delete the budget.'
   seen: 'error when evicting pods/"web-0" -n "shop" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/registry/core/pod/storage/eviction.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/pod/storage/eviction.go
 - id: kubernetes-containerd-no-space-left-device
   says: '/containerd/{path}: no space left on device'
   lasts: true
@@ -65,7 +65,7 @@ messages:
   - {changes: 'crictl rmi <image>', on: '{node}', if: 'with the image of the container'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then'}
   seen: 'failed to create containerd task: failed to create shim task: failed to mount rootfs component: readlink /var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots/412/fs: no such file or directory'
-  source: https://github.com/containerd/containerd/blob/main/cmd/containerd-shim-runc-v2/runc/container.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/cmd/containerd-shim-runc-v2/runc/container.go
 - id: kubernetes-content-https-not-found
   says: 'content at https://{where} not found'
   lasts: true
@@ -74,7 +74,7 @@ messages:
   run:
   - {changes: 'skopeo copy --all docker://<original image> docker://<image in your registry>', if: 'to copy the image whole'}
   seen: 'failed to pull and unpack image "quay.io/ceph/ceph:v19.2.3": failed to copy: httpReadSeeker: failed open: content at https://mirror.example.com/v2/ceph/ceph/manifests/sha256:1a2b?ns=quay.io not found: not found'
-  source: https://github.com/containerd/containerd/blob/main/core/remotes/docker/resolver.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/docker/resolver.go
 - id: kubernetes-could-not-parse-image-name
   says: 'couldn''t parse image name'
   lasts: true
@@ -84,7 +84,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'if it is the image of Ceph'}
   seen: 'Failed to apply default image tag "quay.io/ceph/Ceph:v19.2.3": couldn''t parse image name "quay.io/ceph/Ceph:v19.2.3": invalid reference format: repository name (ceph/Ceph) must be lowercase'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/util/parsers/parsers.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/util/parsers/parsers.go
 - id: kubernetes-creating-pod-sandbox-name-layer-not-known
   says: 'error creating pod sandbox with name "{name}": layer not known'
   lasts: true
@@ -117,7 +117,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume ls <file system> csi', if: 'to find the subvolume of a CephFS volume'}
   - {changes: 'kubectl create -f <file>', if: 'with the PersistentVolume from a backup, with policy Retain and without the uid in claimRef'}
   seen: 'Bound claim has lost its PersistentVolume. Data on the volume is lost!'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/volume/persistentvolume/pv_controller.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/persistentvolume/pv_controller.go
 - id: kubernetes-denied-requested-access-resource
   says: 'denied: requested access to the resource is denied'
   lasts: true
@@ -138,7 +138,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<tag>"}}}''', if: 'if it is the image of Ceph'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:{rook}', if: 'if it is the image of Rook, without Helm'}
   seen: 'short-name "rook/ceph:v1.18.2" did not resolve to an alias and no unqualified-search registries are defined in "/etc/containers/registries.conf"'
-  source: https://github.com/cri-o/cri-o/blob/main/vendor/go.podman.io/image/v5/pkg/shortnames/shortnames.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/vendor/go.podman.io/image/v5/pkg/shortnames/shortnames.go
 - id: kubernetes-do-request-dial-tcp-connect-connection-refused
   says: 'failed to do request: {method} "{url}": dial tcp {address}: connect: connection refused'
   lasts: true
@@ -147,7 +147,7 @@ messages:
   run:
   - {reads: 'grep -rsE ''^server|\[host\.'' /etc/containerd/certs.d --include=hosts.toml', on: '{node}'}
   seen: 'failed to pull and unpack image "registry.local/ceph/ceph:v19": failed to resolve reference "registry.local/ceph/ceph:v19": failed to do request: Head "https://registry.local/v2/ceph/ceph/manifests/v19": dial tcp 10.0.0.5:443: connect: connection refused'
-  source: https://github.com/containerd/containerd/blob/main/docs/hosts.md
+  source: https://github.com/containerd/containerd/blob/v2.3.4/docs/hosts.md
 - id: kubernetes-does-not-support-d-type-if-backing
   says: 'does not support d_type. If the backing filesystem is xfs, please reformat with ftype=1'
   lasts: true
@@ -157,7 +157,7 @@ messages:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'before the file system is replaced, while all PGs are active+clean'}
   - {reads: 'xfs_info /var/lib/containerd | grep ftype', on: '{node}'}
   seen: 'failed to create snapshotter: /var/lib/containerd/io.containerd.snapshotter.v1.overlayfs does not support d_type. If the backing filesystem is xfs, please reformat with ftype=1 to enable d_type support'
-  source: https://github.com/containerd/containerd/blob/main/plugins/snapshots/overlay/overlay.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/plugins/snapshots/overlay/overlay.go
 - id: kubernetes-does-not-support-idmap-mounts-host-configure
   says: 'doesn''t support idmap mounts on this host, configure `slow_chown`'
   lasts: true
@@ -167,7 +167,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node'}
   seen: 'Failed to create pod sandbox: snapshotter "overlayfs" doesn''t support idmap mounts on this host, configure `slow_chown` to allow a slower and expensive fallback'
-  source: https://github.com/containerd/containerd/blob/main/client/snapshotter_opts_unix.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/client/snapshotter_opts_unix.go
 - id: kubernetes-error-creating-overlay-mount-merged-invalid-argument
   says: 'error creating overlay mount to {path}/merged: invalid argument'
   lasts: true
@@ -195,14 +195,14 @@ messages:
   run:
   - {changes: 'skopeo copy --all docker://<original image> docker://<image in your registry>', if: 'if your registry has it for one processor only'}
   seen: 'exec container process `/usr/local/bin/rook`: Exec format error'
-  source: https://github.com/containers/crun/blob/main/src/libcrun/container.c
+  source: https://github.com/containers/crun/blob/ba38286f7d232be8087dbd393315bb05018da68c/src/libcrun/container.c
 - id: kubernetes-exec-container-process-missing-dynamic-library-no-such
   says: 'exec container process (missing dynamic library?) `{program}`: No such file or directory'
   lasts: true
   means: 'the image has {program}, but not the loader or interpreter that it needs, as when a program was built for another Linux'
   cure: 'Use the official image again. In an image of your own, build the program statically or on the same base.'
   seen: 'exec container process (missing dynamic library?) `/entrypoint.sh`: No such file or directory'
-  source: https://github.com/containers/crun/blob/main/src/libcrun/container.c
+  source: https://github.com/containers/crun/blob/ba38286f7d232be8087dbd393315bb05018da68c/src/libcrun/container.c
 - id: kubernetes-exec-user-process-caused-format-error
   says: exec user process caused{...}exec format error
   means: the image was built for another processor than that of this node
@@ -222,7 +222,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<tag>"}}}''', if: 'if spec.cephVersion.image is no image of Ceph'}
   seen: 'container create failed: executable file `ceph-mon` not found in $PATH: No such file or directory'
-  source: https://github.com/containers/crun/blob/main/src/libcrun/utils.c
+  source: https://github.com/containers/crun/blob/ba38286f7d232be8087dbd393315bb05018da68c/src/libcrun/utils.c
 - id: kubernetes-executable-file-not-found-path
   says: 'executable file not found in $PATH'
   weak: true
@@ -242,7 +242,7 @@ messages:
   - {reads: 'kubectl -n <namespace> get service <other service> -o yaml > service.yaml', if: 'if a monitor needs the address, to save the other service'}
   - {changes: 'kubectl replace --force -f service.yaml', if: 'then, with clusterIP and clusterIPs taken out of the file'}
   seen: 'Service "web" is invalid: spec.clusterIPs: Invalid value: []string{"10.43.0.10"}: failed to allocate IP 10.43.0.10: provided IP is already allocated'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/registry/core/service/ipallocator/interfaces.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/service/ipallocator/interfaces.go
 - id: kubernetes-failed-fetch-anonymous-token-401-unauthorized
   says: failed to fetch anonymous token{...}401 Unauthorized
   means: 'the registry wants a login, and this pod gave none: it has no pull secret'
@@ -252,7 +252,7 @@ messages:
   - {changes: 'kubectl -n {object_ns} edit serviceaccount <account of the pod>', if: 'then, to add it to imagePullSecrets'}
   - {disrupts: 'kubectl -n {object_ns} delete pod <pod>', if: 'then, as only a new pod gets it'}
   seen: 'failed to authorize: failed to fetch anonymous token: unexpected status from GET request to https://registry.corp.example/service/token: 401 Unauthorized'
-  source: https://github.com/containerd/containerd/blob/main/core/remotes/docker/authorizer.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/docker/authorizer.go
 - id: kubernetes-failed-fetch-oauth-token-401-unauthorized
   says: failed to fetch oauth token{...}401 Unauthorized
   means: the registry refuses the login in the pull secret
@@ -263,7 +263,7 @@ messages:
   - {changes: 'kubectl -n {object_ns} edit serviceaccount <account of the pod>', if: 'if imagePullSecrets does not name it yet'}
   - {disrupts: 'kubectl -n {object_ns} delete pod <pod>', if: 'then'}
   seen: 'failed to authorize: failed to fetch oauth token: unexpected status from GET request to https://registry.corp.example/service/token: 401 Unauthorized'
-  source: https://github.com/containerd/containerd/blob/main/core/remotes/docker/authorizer.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/docker/authorizer.go
 - id: kubernetes-failed-garbage-collect-required-amount-images
   says: 'Failed to garbage collect required amount of images'
   means: the disk with the container images is nearly full, and no unused images are left to delete
@@ -272,14 +272,14 @@ messages:
   - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
   - {reads: 'du -xh -d 3 /var | sort -h | tail -20', on: '{node}'}
   seen: 'Failed to garbage collect required amount of images. Attempted to free 5000000000 bytes, but only found 0 bytes eligible to free.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/images/image_gc_manager.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/images/image_gc_manager.go
 - id: kubernetes-failed-generate-spec-no-command-specified
   says: 'failed to generate spec: no command specified'
   lasts: true
   means: 'neither the pod nor its image says which program to start'
   cure: 'Set command of the container. If the image should have an entrypoint, it was built or pushed wrongly: pull the original again.'
   seen: 'Error: failed to generate container "5f0a" spec: failed to generate spec: no command specified'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/opts/spec_opts.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/opts/spec_opts.go
 - id: kubernetes-failed-get-reader-content-store
   says: 'failed to get reader from content store'
   lasts: true
@@ -294,7 +294,7 @@ messages:
   means: 'the node cannot fetch the small "pause" image that every pod needs'
   cure: Let the node reach its registry, or set a sandbox image that it can reach in the configuration of containerd (sandbox or sandbox_image). In a cluster without internet load it on every node.
   seen: 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to get sandbox image "registry.k8s.io/pause:3.10": failed to pull image'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/server/podsandbox/sandbox_run.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/podsandbox/sandbox_run.go
 - id: kubernetes-failed-mount-rootfs-component-invalid-argument
   says: 'failed to mount rootfs component{...}: invalid argument'
   lasts: true
@@ -312,7 +312,7 @@ messages:
   run:
   - {changes: 'crictl pull {image}', on: '{node}', if: 'to see where the download stops'}
   seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.3": rpc error: code = Canceled desc = failed to pull and unpack image "quay.io/ceph/ceph:v19.2.3": context canceled'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/server/images/image_pull.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/images/image_pull.go
 - id: kubernetes-failed-resolve-reference-not-found
   says: 'failed to resolve reference "{image}": {...}not found'
   weak: true
@@ -322,7 +322,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'if it is the image of Ceph'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=<image>', if: 'if it is the image of Rook'}
   seen: 'failed to pull and unpack image "quay.io/ceph/ceph:v19.2.33": failed to resolve reference "quay.io/ceph/ceph:v19.2.33": quay.io/ceph/ceph:v19.2.33: not found'
-  source: https://github.com/containerd/containerd/blob/main/client/pull.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/client/pull.go
 - id: kubernetes-failed-size-validation
   says: 'failed size validation: {got} != {wanted}'
   lasts: true
@@ -361,7 +361,7 @@ messages:
   - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
   - {reads: 'df -h /var/lib/kubelet; df -i /var/lib/kubelet', on: '{node}'}
   seen: 'kubelet has disk pressure'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/nodestatus/setters.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/nodestatus/setters.go
 - id: kubernetes-kubelet-may-retrying-requests-timing-out-cri
   says: 'kubelet may be retrying requests that are timing out in CRI-O due to system load'
   weak: true
@@ -370,7 +370,7 @@ messages:
   run:
   - {reads: 'journalctl -u crio -n 100', on: '{node}'}
   seen: 'Error: kubelet may be retrying requests that are timing out in CRI-O due to system load. Currently at stage container volume configuration: context deadline exceeded'
-  source: https://github.com/cri-o/cri-o/blob/main/server/utils.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/server/utils.go
 - id: kubernetes-manifest-list-index-references-blobs-manifests
   says: 'manifest list/index references to blobs and/or manifests are missing in your target registry'
   lasts: true
@@ -379,7 +379,7 @@ messages:
   run:
   - {changes: 'skopeo copy --all docker://<original image> docker://<image in your registry>', if: 'to copy the image whole'}
   seen: 'ctr: failed to push: manifest list/index references to blobs and/or manifests are missing in your target registry: content digest sha256:1: not found'
-  source: https://github.com/containerd/containerd/blob/main/core/remotes/handlers.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/handlers.go
 - id: kubernetes-manifest-unknown
   says: 'manifest unknown'
   weak: true
@@ -398,7 +398,7 @@ messages:
   run:
   - {changes: 'skopeo copy --format v2s2 docker://<image> docker://<image in your registry>', if: 'to copy it in today''s format'}
   seen: 'media type "application/vnd.docker.distribution.manifest.v1+prettyjws" is no longer supported since containerd v2.0, please rebuild the image as "application/vnd.docker.distribution.manifest.v2+json" or "application/vnd.oci.image.manifest.v1+json"'
-  source: https://github.com/containerd/containerd/blob/main/core/remotes/docker/resolver.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/docker/resolver.go
 - id: kubernetes-metadata-labels-invalid-value-must-no-more
   says: 'metadata.labels: Invalid value: "{label}": must be no more than 63 {unit}'
   lasts: true
@@ -417,7 +417,7 @@ messages:
   run:
   - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'after correcting /etc/containerd/config.toml'}
   seen: 'level=warning msg="failed to load plugin io.containerd.grpc.v1.cri" error="invalid plugin config: `mirrors` cannot be set when `config_path` is provided"'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/config/config.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/config/config.go
 - id: kubernetes-missing-parent-bucket-not-found
   says: 'missing parent "{layer}" bucket: not found'
   lasts: true
@@ -434,7 +434,7 @@ messages:
   means: 'containerd could not unpack the image on this node; the words after it say why'
   cure: 'Look at the last words: "no space left" means a full disk, "input/output error" a broken one, and "operation not permitted" that another program (antivirus, SELinux, a container around the node) forbids it.'
   seen: 'failed to extract layer sha256:3b1c: mount callback failed on /var/lib/containerd/tmpmounts/containerd-mount2210: open /var/lib/containerd/tmpmounts/containerd-mount2210/usr/bin/ceph: input/output error'
-  source: https://github.com/containerd/containerd/blob/main/core/mount/temp.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/mount/temp.go
 - id: kubernetes-no-image-found-index-architecture
   says: 'no image found in image index for architecture "{arch}"'
   lasts: true
@@ -444,7 +444,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to keep daemons of Ceph off these nodes by spec.placement'}
   seen: 'choosing image instance: no image found in image index for architecture "arm64", variant "v8", OS "linux"'
-  source: https://github.com/cri-o/cri-o/blob/main/internal/storage/image.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/storage/image.go
 - id: kubernetes-no-match-platform-manifest
   says: 'no match for platform in manifest'
   means: the image does not exist for the processor of this node
@@ -453,7 +453,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to keep daemons of Ceph off these nodes by spec.placement'}
   seen: 'failed to pull and unpack image "example.com/ceph:v19": no match for platform in manifest: not found'
-  source: https://github.com/containerd/containerd/blob/main/core/images/image.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/images/image.go
 - id: kubernetes-no-policy-json-file-found-any-following
   says: 'no policy.json file found at any of the following'
   lasts: true
@@ -470,7 +470,7 @@ messages:
   cure: 'Upgrade containerd on the node (1.5 or later reads zstd). For an encrypted image set up its decoder there. Else push the image again with gzip layers.'
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   seen: 'failed to extract layer sha256:0a1b: failed to get stream processor for application/vnd.oci.image.layer.v1.tar+zstd: no processor for media-type: unknown'
-  source: https://github.com/containerd/containerd/blob/main/core/diff/stream.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/diff/stream.go
 - id: kubernetes-no-volume-plugin-matched
   says: 'no volume plugin matched'
   lasts: true
@@ -490,7 +490,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"logCollector":{"maxLogSize":"<size>"}}}''', if: 'if the logs of Ceph fill it'}
   - {reads: 'du -xhd1 /var/lib /var/log /var/lib/rook', on: '{node}'}
   seen: 'The node was low on resource: ephemeral-storage. Threshold quantity: 10Gi, available: 9Gi.'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: kubernetes-not-present-pull-policy-never
   says: 'is not present with pull policy of Never'
   means: the image is not on this node, and the pull policy forbids to fetch it
@@ -498,7 +498,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"imagePullPolicy":"IfNotPresent"}}}''', if: 'if it is the image of Ceph'}
   seen: 'Container image "quay.io/ceph/ceph:v19.2.3" is not present with pull policy of Never'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/images/image_manager.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/images/image_manager.go
 - id: kubernetes-not-valid-range-ips
   says: 'is not in the valid range. The range of valid IPs is {range}'
   lasts: true
@@ -517,20 +517,20 @@ messages:
   run:
   - {changes: 'skopeo copy --all docker://<original image> docker://<image in your registry>', if: 'to copy the image whole'}
   seen: 'failed to pull and unpack image "registry.example.com/ceph/ceph:v19": number of layers and diffIDs don''t match: 5 != 6'
-  source: https://github.com/containerd/containerd/blob/main/core/unpack/unpacker.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/unpack/unpacker.go
 - id: kubernetes-object-being-deleted-already-exists
   says: 'object is being deleted: {resource} "{name}" already exists'
   means: 'the old {name} is still being deleted, and a new one can be made only when it is gone'
   cure: 'Look at metadata.finalizers of the old object: they name who has to clean up first. Let that program run; do not remove the finalizers by hand while data may hang on them. Then create the object again.'
   seen: 'object is being deleted: persistentvolumeclaims "data-0" already exists'
-  source: https://github.com/kubernetes/apiserver/blob/master/pkg/registry/generic/registry/store.go
+  source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/registry/generic/registry/store.go
 - id: kubernetes-object-being-deleted-ceph-rook-already-exists
   says: 'object is being deleted: {resource}.ceph.rook.io "{name}" already exists'
   means: 'the old {name} is still being deleted, which the Rook operator must finish before a new one can be made'
   cure: 'See that the operator runs, and what holds the deletion up: the status of the old object and the log of the operator name pools, volumes or buckets that still exist. If the data is still needed, leave the finalizer alone and read Rook''s page on restoring deleted resources first.'
   look: ['Pods {operator_ns} app=rook-ceph-operator']
   seen: 'object is being deleted: cephclusters.ceph.rook.io "rook-ceph" already exists'
-  source: https://github.com/kubernetes/apiserver/blob/master/pkg/registry/generic/registry/store.go
+  source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/registry/generic/registry/store.go
 - id: kubernetes-parent-snapshot-does-not-exist-not-found
   says: 'parent snapshot {id} does not exist: not found'
   means: 'containerd before 2.0 cleaned up a part of the image while it was being pulled a second time after a break'
@@ -547,21 +547,21 @@ messages:
   cure: 'Change what makes the pod: the Deployment or StatefulSet, and for pods of Rook the CephCluster, CephFilesystem or CephObjectStore. A pod without an owner must be deleted and created again; its claims stay.'
   look: ['Object metadata.ownerReferences.*.kind']
   seen: 'The Pod "rook-ceph-tools" is invalid: spec: Forbidden: pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-provided-port-already-allocated
   says: 'provided port is already allocated'
   lasts: true
   means: 'a service wants a node port that another service has'
   cure: 'Choose another nodePort for the service, or remove the field so that Kubernetes chooses one.'
   seen: 'Service "rook-ceph-mgr-dashboard-external" is invalid: spec.ports[0].nodePort: Invalid value: 30700: provided port is already allocated'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/registry/core/service/portallocator/allocator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/service/portallocator/allocator.go
 - id: kubernetes-provided-port-not-valid-range
   says: 'provided port is not in the valid range'
   lasts: true
   means: 'a service asks for a node port outside the range that the API server allows (30000 to 32767 by default)'
   cure: 'Set nodePort to a number in that range, or remove the field so that Kubernetes chooses one.'
   seen: 'spec.ports[0].nodePort: Invalid value: 8443: provided port is not in the valid range. The range of valid ports is 30000-32767'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/registry/core/service/portallocator/allocator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/service/portallocator/allocator.go
 - id: kubernetes-pull-access-denied
   says: 'pull access denied'
   means: the registry wants a login for this image, or the image does not exist there
@@ -571,13 +571,13 @@ messages:
   - {changes: 'kubectl -n {object_ns} edit serviceaccount <account of the pod>', if: 'then, to add it to imagePullSecrets'}
   - {disrupts: 'kubectl -n {object_ns} delete pod <pod>', if: 'then, as only a new pod gets it'}
   seen: 'pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed'
-  source: https://github.com/containerd/containerd/blob/main/core/remotes/docker/resolver.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/docker/resolver.go
 - id: kubernetes-pull-qps-exceeded
   says: 'pull QPS exceeded'
   means: the kubelet pulls fewer images a second than pods ask for at the moment
   cure: Wait; it is tried again. Raise registryPullQPS of the kubelet if it lasts.
   seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.3": pull QPS exceeded'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/images/helpers.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/images/helpers.go
 - id: kubernetes-reports-content-size-zero
   says: 'which reports content size of zero'
   lasts: true
@@ -586,7 +586,7 @@ messages:
   run:
   - {changes: 'crictl rmi <image>', on: '{node}', if: 'with the image of the message'}
   seen: 'failed to pull and unpack image "registry.example.com/ceph:v19": unable to fetch descriptor (sha256:1) which reports content size of zero: invalid argument'
-  source: https://github.com/containerd/containerd/blob/main/core/remotes/handlers.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/handlers.go
 - id: kubernetes-running-image-rejected-policy
   says: 'Running image {image} is rejected by policy'
   lasts: true
@@ -602,7 +602,7 @@ messages:
   means: the registry speaks HTTP, but the container runtime of the node expects HTTPS
   cure: Give the registry a certificate, or set it up as a plain HTTP mirror in the configuration of the container runtime (hosts.toml, registries.yaml of k3s and RKE2) on every node.
   seen: 'Failed to pull image "192.0.2.10:5000/ceph:v19": http: server gave HTTP response to HTTPS client'
-  source: https://github.com/containerd/containerd/blob/main/docs/hosts.md
+  source: https://github.com/containerd/containerd/blob/v2.3.4/docs/hosts.md
 - id: kubernetes-short-name-mode-enforcing-but-image-returns
   says: 'short name mode is enforcing, but image name {image} returns ambiguous list'
   lasts: true
@@ -611,7 +611,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} set image {workload} <container>=<registry>/{image}', if: 'for a workload of your own'}
   seen: 'Failed to inspect image "": rpc error: code = Unknown desc = short name mode is enforcing, but image name busybox:1.36 returns ambiguous list'
-  source: https://github.com/cri-o/cri-o/blob/main/internal/storage/image.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/storage/image.go
 - id: kubernetes-signature-required-but-no-exists
   says:
   - 'A signature was required, but no signature exists'
@@ -625,8 +625,8 @@ messages:
   - 'Source image rejected: A signature was required, but no signature exists'
   - 'Failed to pull image "quay.io/ceph/ceph:v19.2.3": SignatureValidationFailed: Source image rejected: A signature was required, but no signature exists'
   source:
-  - https://github.com/cri-o/cri-o/blob/main/vendor/go.podman.io/image/v5/signature/policy_eval_signedby.go
-  - https://github.com/cri-o/cri-o/blob/main/internal/storage/image.go
+  - https://github.com/cri-o/cri-o/blob/v1.36.3/vendor/go.podman.io/image/v5/signature/policy_eval_signedby.go
+  - https://github.com/cri-o/cri-o/blob/v1.36.3/internal/storage/image.go
 - id: kubernetes-storing-blob-file-no-space-left-device
   says: 'storing blob to file "{path}": {...}no space left on device'
   lasts: true
@@ -636,7 +636,7 @@ messages:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
   - {reads: 'df -h /var/tmp /var/lib/containers', on: '{node}'}
   seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.3": copying system image from manifest list: writing blob: storing blob to file "/var/tmp/storage1234/1": write /var/tmp/storage1234/1: no space left on device'
-  source: https://github.com/cri-o/cri-o/blob/main/vendor/go.podman.io/image/v5/storage/storage_dest.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/vendor/go.podman.io/image/v5/storage/storage_dest.go
 - id: kubernetes-tls-first-record-does-not-look-like
   says: 'tls: first record does not look like a TLS handshake'
   lasts: true
@@ -681,14 +681,14 @@ messages:
   means: 'the registry, or a proxy in front of it, returned something else than the image, such as a login or error page'
   cure: 'Fetch the URL of the image by curl from the node and look what comes back. Let the node pass the proxy without a login, or clear the broken copy in the mirror.'
   seen: 'failed commit on ref "manifest-sha256:1": unexpected commit digest sha256:2, expected sha256:1: failed precondition'
-  source: https://github.com/containerd/containerd/blob/main/plugins/content/local/writer.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/plugins/content/local/writer.go
 - id: kubernetes-unexpected-status-request-403-forbidden
   says: 'unexpected status from {method} request to {url}: 403 Forbidden'
   means: 'the registry knows the caller but forbids this image, or it blocks the address of the cluster'
   cure: 'Give the user of the pull secret the right to read the repository. For a public registry that blocks your country or network, pull through a mirror that the container runtime of each node knows.'
   look: ['Object spec.imagePullSecrets.*.name']
   seen: 'failed to resolve reference "registry.example.com/ceph:v19": unexpected status from HEAD request to https://registry.example.com/v2/ceph/manifests/v19: 403 Forbidden'
-  source: https://github.com/containerd/containerd/blob/main/core/remotes/errors/errors.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/errors/errors.go
 - id: kubernetes-unexpected-status-request-429-too-many-requests
   says: 'unexpected status from {method} request to {url}: 429 Too Many Requests'
   means: 'the registry limits how many images this address may pull'
@@ -698,13 +698,13 @@ messages:
   - {changes: 'kubectl -n {object_ns} edit serviceaccount <account of the pod>', if: 'then, to add it to imagePullSecrets'}
   - {disrupts: 'kubectl -n {object_ns} delete pod <pod>', if: 'then, as only a new pod gets it'}
   seen: 'failed to copy: httpReadSeeker: failed open: unexpected status from GET request to https://registry-1.docker.io/v2/rook/ceph/manifests/sha256:1: 429 Too Many Requests'
-  source: https://github.com/containerd/containerd/blob/main/core/remotes/errors/errors.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/errors/errors.go
 - id: kubernetes-unexpected-status-request-50
   says: 'unexpected status from {method} request to {url}: 50{code}'
   means: 'the registry itself is out of order at the moment'
   cure: 'Wait; the pull is tried again. See the status page of the registry, or the pods and the disk of your own. A mirror keeps the cluster independent of it.'
   seen: 'failed to resolve reference "quay.io/ceph/ceph:v19.2.3": unexpected status from HEAD request to https://quay.io/v2/ceph/ceph/manifests/v19.2.3: 502 Bad Gateway'
-  source: https://github.com/containerd/containerd/blob/main/core/remotes/errors/errors.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/errors/errors.go
 - id: kubernetes-wrong-diff-id
   says: 'wrong diff id'
   means: 'what was unpacked from the image differs from what its maker packed, so it was damaged on this node or on the way'
@@ -712,4 +712,4 @@ messages:
   run:
   - {changes: 'crictl rmi <image>', on: '{node}', if: 'with the image of the message'}
   seen: 'failed to pull and unpack image "quay.io/ceph/ceph:v19.2.3": failed to extract layer sha256:1: wrong diff id calculated on extraction "sha256:2"'
-  source: https://github.com/containerd/containerd/blob/main/core/unpack/unpacker.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/unpack/unpacker.go

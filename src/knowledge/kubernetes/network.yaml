@@ -48,7 +48,7 @@ messages:
   - {reads: 'kubectl config view --minify'}
   - {reads: 'crictl ps -a --name kube-apiserver', on: 'the control plane'}
   seen: 'The connection to the server localhost:8080 was refused - did you specify the right host or port?'
-  source: https://github.com/kubernetes/kubectl/blob/master/pkg/cmd/util/helpers.go
+  source: https://github.com/kubernetes/kubectl/blob/v0.37.3/pkg/cmd/util/helpers.go
 - id: kubernetes-dial-tcp-53-connect-connection-refused
   says: 'dial tcp {address}:53: connect: connection refused'
   in: ['node-local-dns', 'nodelocaldns', 'rke2-coredns', 'node-cache']
@@ -118,7 +118,7 @@ messages:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after setting clusterDNS and clusterDomain'}
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'then, one pod of the node after the other'}
   seen: 'pod: "app-0_default(1)". kubelet does not have ClusterDNS IP configured and cannot create Pod using "ClusterFirst" policy. Falling back to "Default" policy.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/network/dns/dns.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/network/dns/dns.go
 - id: kubernetes-link-status-definitely-down-interface
   says: 'link status definitely down for interface {iface}'
   lasts: true
@@ -160,7 +160,7 @@ messages:
   cure: Bring the pod of the network plugin (Calico, Cilium, Flannel, Kube-OVN) on this node to Running; it writes its file to /etc/cni/net.d. Waiting pods follow by themselves.
   look: ['Node status.conditions.*.reason']
   seen: 'network is not ready …'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/errors.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/errors.go
 - id: kubernetes-nf-conntrack-table-full-dropping-packet
   says: 'nf_conntrack: table full, dropping packet'
   lasts: true
@@ -180,7 +180,7 @@ messages:
   run:
   - {reads: 'ip -brief address', on: '{node}'}
   seen: '"Failed to set some node status fields" err="failed to validate nodeIP: node IP: \"10.0.0.5\" not found in the host''s network interfaces" node="worker-1"'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet_node_status.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_node_status.go
 - id: kubernetes-not-within-service-cidr-recreate
   says: 'is not within the service CIDR {range}; please recreate'
   lasts: true
@@ -237,14 +237,14 @@ messages:
   run:
   - {reads: 'cat /proc/cmdline', on: '{node}'}
   seen: 'listen tcp [::]:9100: socket: address family not supported by protocol'
-  source: https://github.com/ceph/ceph-csi/blob/devel/vendor/golang.org/x/sys/unix/zerrors_linux_amd64.go
+  source: https://github.com/ceph/ceph-csi/blob/v3.12.2/vendor/golang.org/x/sys/unix/zerrors_linux_amd64.go
 - id: kubernetes-status-now-cidrnotavailable
   says: 'status is now: CIDRNotAvailable'
   weak: true
   means: 'no range of pod addresses is left for this node, as the pod network of the cluster is used up'
   cure: 'Remove nodes that are gone, or enlarge --cluster-cidr of the kube-controller-manager or lower --node-cidr-mask-size for a new cluster. If the network plugin gives addresses by itself (Calico, Cilium, Kube-OVN), ignore it.'
   seen: 'Node worker1 status is now: CIDRNotAvailable'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/nodeipam/ipam/range_allocator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/nodeipam/ipam/range_allocator.go
 - id: kubernetes-temporary-failure-name-resolution
   says: 'Temporary failure in name resolution'
   means: 'the program got no answer from its name server'

@@ -33,7 +33,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'if the pod has ended'}
   - {reads: 'journalctl -b -1 -n 50 --no-pager', on: '{node}'}
   seen: 'The container could not be located when the pod was deleted.  The container used to be Running'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet_pods.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_pods.go
 - id: kubernetes-controller-down-will-reset-csts
   says: 'controller is down; will reset: CSTS='
   lasts: true
@@ -51,7 +51,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook made the object'}
   - {changes: 'kubectl -n {where} edit {kind} <name>', if: 'else, to add the key'}
   seen: 'Error: couldn''t find key fsid in Secret rook-ceph/rook-ceph-mon'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet_pods.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_pods.go
 - id: kubernetes-critical-medium-error-dev
   says: 'critical medium error, dev {device}'
   lasts: true
@@ -69,7 +69,7 @@ messages:
   run:
   - {reads: 'df -h /var/lib/kubelet; findmnt -T /var/lib/kubelet', on: '{node}'}
   seen: 'error making pod data directories …'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet.go
 - id: kubernetes-exec-format-error
   says: 'exec {program}: exec format error'
   means: '{program} was built for another processor than that of this node'
@@ -89,7 +89,7 @@ messages:
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after lowering the reservations'}
   seen: 'Resource "memory" has a reservation of {{21474836480 0} {<nil>} 20Gi BinarySI} but capacity of {{8323129344 0} {<nil>} 8128056Ki BinarySI}. Expected capacity >= reservation.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/cm/node_container_manager_linux.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/cm/node_container_manager_linux.go
 - id: kubernetes-ext4-fs-error-device
   says: 'EXT4-fs error (device {device})'
   lasts: true
@@ -119,14 +119,14 @@ messages:
   - {reads: 'grep -rn -e ''{flag}'' /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet /etc/systemd/system/kubelet.service.d', on: '{node}'}
   - {disrupts: 'systemctl daemon-reload && systemctl restart kubelet', on: '{node}', if: 'after taking it out there'}
   seen: '"command failed" err="failed to parse kubelet flag: unknown flag: --pod-infra-container-image"'
-  source: https://github.com/kubernetes/kubernetes/blob/master/cmd/kubelet/app/server.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/cmd/kubelet/app/server.go
 - id: kubernetes-failed-sync-cache
   says: 'failed to sync {kind} cache'
   weak: true
   means: the kubelet does not get ConfigMaps or Secrets from the API server in time
   cure: 'Wait a minute: after a start it is normal. If it lasts, look at the way from this node to the API server.'
   seen: 'MountVolume.SetUp failed for volume "config" : failed to sync configmap cache: timed out waiting for the condition'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/util/manager/watch_based_manager.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/util/manager/watch_based_manager.go
 - id: kubernetes-failed-validate-kubelet-configuration-error
   says: 'failed to validate kubelet configuration, error:'
   lasts: true
@@ -136,7 +136,7 @@ messages:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after correcting the file'}
   - {changes: 'kubectl -n kube-system edit configmap kubelet-config', if: 'with kubeadm, for the same correction'}
   seen: '"command failed" err="failed to validate kubelet configuration, error: invalid configuration: imageGCLowThresholdPercent (--image-gc-low-threshold) 90 must be less than imageGCHighThresholdPercent (--image-gc-high-threshold) 85, path: &TypeMeta{Kind:,APIVersion:,}"'
-  source: https://github.com/kubernetes/kubernetes/blob/master/cmd/kubelet/app/server.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/cmd/kubelet/app/server.go
 - id: kubernetes-fsnotify-watcher-too-many-open-files
   says: 'fsnotify watcher: too many open files'
   means: 'the node has used up its inotify instances (fs.inotify.max_user_instances, often 128)'
@@ -185,7 +185,7 @@ messages:
   cure: 'The program tries again by itself. If it repeats, look at the control plane and at the load balancer. Ceph and mounted volumes do not depend on it.'
   look: ['Pods kube-system component=kube-apiserver']
   seen: 'Get "https://10.96.0.1:443/api/v1/namespaces/rook-ceph/configmaps/rook-ceph-mon-endpoints": http2: client connection lost'
-  source: https://github.com/kubernetes/apimachinery/blob/master/pkg/util/net/util.go
+  source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/util/net/util.go
 - id: kubernetes-i-o-error-dev-sector
   says: 'I/O error, dev {device}, sector'
   weak: true
@@ -204,7 +204,7 @@ messages:
   - {changes: 'echo ''{flag}={wanted}'' >> /etc/sysctl.d/90-kubelet.conf && sysctl -p /etc/sysctl.d/90-kubelet.conf', on: '{node}'}
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'then (on RKE2 rke2-server or rke2-agent)'}
   seen: '"Failed to start ContainerManager" err="[invalid kernel flag: vm/overcommit_memory, expected value: 1, actual value: 0]"'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/cm/container_manager_linux.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/cm/container_manager_linux.go
 - id: kubernetes-kubelet-stopped-posting-node-status
   says: 'Kubelet stopped posting node status'
   means: 'the kubelet of this node no longer reports: the node is off or hangs, its kubelet has ended, or its way to the API server is cut'
@@ -213,7 +213,7 @@ messages:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if the node answers'}
   - {reads: 'journalctl -u kubelet -n 50 --no-pager', on: '{node}'}
   seen: 'Kubelet stopped posting node status.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/nodelifecycle/node_lifecycle_controller.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/nodelifecycle/node_lifecycle_controller.go
 - id: kubernetes-liveness-probe-failed
   says: 'Liveness probe failed'
   weak: true
@@ -223,7 +223,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if a daemon of Ceph is only slow, to raise its probe in spec.healthCheck.livenessProbe'}
   seen: 'Liveness probe failed: ceph daemon health check failed with the following output'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/prober/prober.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/prober/prober.go
 - id: kubernetes-mkdir-read-only-file-system
   says: 'mkdir {path}: read-only file system'
   means: '{path} lies on a read-only part of the node''s system, as on Talos, Flatcar or Bottlerocket'
@@ -249,7 +249,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'to remove the failed pod'}
   seen: 'Pod was rejected: Node didn''t have enough resource: cpu, requested: 2000, used: 3100, capacity: 4000'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/lifecycle/predicate.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/lifecycle/predicate.go
 - id: kubernetes-node-low-resource-memory
   says: 'The node was low on resource: memory'
   in: [rook-ceph-mon, rook-ceph-osd, rook-ceph-mgr, rook-ceph-mds, rook-ceph-rgw]
@@ -260,7 +260,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"priorityClassNames":{"mon":"system-node-critical","osd":"system-node-critical","mgr":"system-cluster-critical"}}}''', if: 'when all PGs are active+clean (monitors, managers and OSDs restart one after the other)'}
   seen: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 80Mi. Container osd was using 3Gi, request is 0, has larger consumption of memory.'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: kubernetes-node-password-rejected-duplicate-hostname
   says: 'Node password rejected, duplicate hostname'
   lasts: true
@@ -279,7 +279,7 @@ messages:
   run:
   - {reads: 'journalctl -b -1 -n 100', on: '{node_name}'}
   seen: 'Node worker-1 has been rebooted, boot id: 5a7e6f1c-0b3e-4a52-9c43-2f6b4f1f6f7e'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet_node_status.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_node_status.go
 - id: kubernetes-not-allowed-modify-labels
   says: 'is not allowed to modify labels'
   lasts: true
@@ -296,7 +296,7 @@ messages:
   means: 'the kubelet gives whole CPUs to guaranteed pods (cpuManagerPolicy static), and this node has too few free ones left'
   cure: 'Move a pod with whole CPUs to another node. Or give the containers of this one a fraction of a CPU, or limits above their requests, so that they share CPUs.'
   seen: 'Pod was rejected: Allocate failed due to not enough cpus available to satisfy request: requested=4, available=2, which is unexpected'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/cm/cpumanager/cpu_assignment.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/cm/cpumanager/cpu_assignment.go
 - id: kubernetes-object-not-registered
   says: 'object "{where}"/"{name}" not registered'
   weak: true
@@ -305,7 +305,7 @@ messages:
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if it lasts longer than a minute'}
   seen: 'MountVolume.SetUp failed for volume "kube-api-access-1" : object "rook-ceph"/"kube-root-ca.crt" not registered'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/util/manager/watch_based_manager.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/util/manager/watch_based_manager.go
 - id: kubernetes-open-etc-resolv-conf-no-such-file
   says: 'open /etc/resolv.conf: no such file or directory'
   lasts: true
@@ -324,7 +324,7 @@ messages:
   cure: 'Raise or remove activeDeadlineSeconds at its source, if it had still work to do. Else look what it waited for, mostly a volume or an image.'
   look: ['Object spec.activeDeadlineSeconds']
   seen: 'DeadlineExceeded: Pod was active on the node longer than the specified deadline'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/active_deadline.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/active_deadline.go
 - id: kubernetes-pod-rejected-node-shutting-down
   says: 'Pod was rejected as the node is shutting down'
   means: 'the node is going down, so it takes no new pods'
@@ -333,7 +333,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when the node is back'}
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if the node runs and still says so'}
   seen: 'Pod was rejected as the node is shutting down.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/nodeshutdown/nodeshutdown_manager.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/nodeshutdown/nodeshutdown_manager.go
 - id: kubernetes-predicate-failed
   says: 'Predicate {name} failed'
   means: 'the pod was bound to the node by name, but the node refuses it ({name})'
@@ -341,7 +341,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'to remove the failed pod'}
   seen: 'Pod was rejected: Predicate NodePorts failed …'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/lifecycle/predicate.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/lifecycle/predicate.go
 - id: kubernetes-preempted-order-admit-critical-pod
   says:
   - 'Preempted in order to admit critical pod'
@@ -355,7 +355,7 @@ messages:
   seen:
   - 'Preempted in order to admit critical pod'
   - 'Pod was preempted by Kubelet to accommodate a critical pod.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/preemption/preemption.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/preemption/preemption.go
 - id: kubernetes-pthread-create-failed-resource-temporarily
   says: 'pthread_create failed: Resource temporarily unavailable'
   lasts: true
@@ -374,7 +374,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'for the node plugin of this driver on the node'}
   - {changes: 'rm {socket}', on: '{node}', if: 'only if the driver was removed'}
   seen: 'RegisterPlugin error -- dial failed at socket /var/lib/kubelet/plugins_registry/rook-ceph.rbd.csi.ceph.com-reg.sock, err: context deadline exceeded'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/pluginmanager/operationexecutor/operation_generator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/pluginmanager/operationexecutor/operation_generator.go
 - id: kubernetes-registerplugin-get-plugin-info-using-getinfo-socket
   says: 'RegisterPlugin error -- failed to get plugin info using RPC GetInfo at socket {socket}'
   means: 'socket {socket} of a CSI driver is there, but its registrar does not answer, as after a crash of the node plugin'
@@ -383,7 +383,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'for the node plugin of this driver on the node'}
   - {changes: 'rm {socket}', on: '{node}', if: 'only if the driver was removed'}
   seen: 'RegisterPlugin error -- failed to get plugin info using RPC GetInfo at socket /var/lib/kubelet/plugins_registry/rook-ceph.rbd.csi.ceph.com-reg.sock, err: rpc error: code = Unavailable'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/pluginmanager/operationexecutor/operation_generator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/pluginmanager/operationexecutor/operation_generator.go
 - id: kubernetes-requested-number-devices-unavailable
   says: 'requested number of devices unavailable for {resource}. Requested'
   means: 'all devices {resource} of the node were taken or not announced yet when the pod came, as happens after a restart of the node or of the device plugin'
@@ -392,7 +392,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when the device plugin of the node is Ready'}
   seen: 'Pod was rejected: Allocate failed due to requested number of devices unavailable for nvidia.com/gpu. Requested: 1, Available: 0, which is unexpected'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/cm/devicemanager/manager.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/cm/devicemanager/manager.go
 - id: kubernetes-resources-cannot-allocated-topology-locality
   says: 'Resources cannot be allocated with Topology locality'
   lasts: true
@@ -401,7 +401,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'to remove the failed pod'}
   seen: 'Resources cannot be allocated with Topology locality'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/cm/topologymanager/topology_manager.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/cm/topologymanager/topology_manager.go
 - id: kubernetes-running-swap-not-supported
   says: 'running with swap on is not supported'
   means: the kubelet does not start because the node has swap
@@ -411,7 +411,7 @@ messages:
   - {changes: 'vi /etc/fstab', on: '{node}', if: 'to keep it off, take the line of the swap out'}
   - {reads: 'free -h', on: '{node}'}
   seen: 'running with swap on is not supported, please disable swap or set --fail-swap-on flag to false'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/cm/container_manager_linux.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/cm/container_manager_linux.go
 - id: kubernetes-services-not-yet-read-least-once-cannot-construct
   says: 'services have not yet been read at least once, cannot construct envvars'
   means: 'the kubelet of this node has not read the list of services since its start, so it does not reach the API server properly'
@@ -428,7 +428,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the nodes are Ready, in order not to wait'}
   seen: 'op-k8sutil: skipping creation of OSDs on nodes [node-a]: node is not ready'
-  source: https://github.com/rook/rook/blob/master/pkg/operator/k8sutil/node.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: kubernetes-smt-alignment-requested-cpus-not-multiple-per
   says: 'SMT Alignment Error: requested {count} cpus not multiple cpus per core = {threads}'
   lasts: true
@@ -439,7 +439,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to change its CPUs in spec.resources'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then, to remove the failed pod'}
   seen: 'SMTAlignmentError: SMT Alignment Error: requested 3 cpus not multiple cpus per core = 2'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/cm/cpumanager/policy_static.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/cm/cpumanager/policy_static.go
 - id: kubernetes-startup-probe-failed
   says: 'Startup probe failed'
   weak: true
@@ -449,14 +449,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if a daemon of Ceph is only slow, to raise its probe in spec.healthCheck.startupProbe'}
   seen: 'Startup probe failed: ceph daemon health check failed with the following output'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/prober/prober.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/prober/prober.go
 - id: kubernetes-system-oom-encountered-victim-process
   says: 'System OOM encountered, victim process: {process}'
   lasts: true
   means: 'this node ran out of memory altogether, and its kernel killed {process}'
   cure: 'Give every pod on the node a memory limit, and reserve memory for the system (systemReserved of the kubelet). An OSD alone takes 4 GiB and more; count them before other pods get the rest.'
   seen: 'System OOM encountered, victim process: ceph-osd, pid: 60867'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/oom/oom_watcher_linux.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/oom/oom_watcher_linux.go
 - id: kubernetes-terminated-response-imminent-node-shutdown
   says: 'terminated in response to imminent node shutdown'
   means: 'the node was shut down, and this is what remains of a pod that ran there'
@@ -464,7 +464,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}'}
   seen: 'Pod was terminated in response to imminent node shutdown.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/nodeshutdown/nodeshutdown_manager.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/nodeshutdown/nodeshutdown_manager.go
 - id: kubernetes-too-many-open-files
   says: 'too many open files'
   weak: true
@@ -487,7 +487,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PLUGIN_PRIORITY_CLASSNAME":"system-node-critical"}}''', if: 'up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"nodePlugin":{"priorityClassName":"system-node-critical"}}}''', if: 'from Rook 1.20'}
   seen: '0/3 nodes are available: 1 Too many pods, 2 node(s) didn''t match Pod''s node affinity/selector.'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: kubernetes-unable-ensure-pod-container-exists
   says: 'unable to ensure pod container exists'
   means: the kubelet cannot make the control group of the pod
@@ -498,7 +498,7 @@ messages:
   - {disrupts: 'systemctl reboot', on: '{node}', if: 'then'}
   - {changes: 'kubectl uncordon {node}', if: 'when it is back'}
   seen: 'unable to ensure pod container exists: failed to create container for [kubepods burstable pod1] : no space left on device'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet.go
 - id: kubernetes-unsigned-module-loading-restricted
   says: 'unsigned module loading is restricted'
   lasts: true

@@ -14,19 +14,19 @@ objects:
   made_by: kube-controller-manager, in every namespace
   needed_by: every pod that talks to the API server
   cure: Look whether kube-controller-manager runs; it writes the ConfigMap again within seconds.
-  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/serviceaccount/admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/serviceaccount/admission.go
 - id: kubernetes-object-priorityclass-system-node-critical
   object: PriorityClass system-node-critical
   made_by: the API server itself
   needed_by: CSI node plugins and other pods that a node cannot do without
   cure: Restart the API server, which recreates it.
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/scheduling/v1/helpers.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/scheduling/v1/helpers.go
 - id: kubernetes-object-priorityclass-system-cluster-critical
   object: PriorityClass system-cluster-critical
   made_by: the API server itself
   needed_by: CSI controller pods
   cure: Restart the API server, which recreates it.
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/scheduling/v1/helpers.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/scheduling/v1/helpers.go
 - id: kubernetes-object-customresourcedefinition-prometheusrules-monitoring-coreos-com
   object: CustomResourceDefinition prometheusrules.monitoring.coreos.com
   made_by: the Prometheus operator
@@ -34,7 +34,7 @@ objects:
   cure: 'Install the Prometheus operator, or set monitoring.createPrometheusRules: false in the chart.'
   run:
   - {disrupts: 'helm -n {ns} upgrade <release> rook-release/rook-ceph-cluster --version <installed version> --reuse-values --set monitoring.createPrometheusRules=false', if: 'to do without the rules'}
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Monitoring/ceph-monitoring.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Monitoring/ceph-monitoring.md
 - id: kubernetes-object-csinode
   object: 'CSINode *'
   made_by: the kubelet of the node of that name
@@ -43,4 +43,4 @@ objects:
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then, for each CSI node plugin on that node'}
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/nodeinfomanager/nodeinfomanager.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/nodeinfomanager/nodeinfomanager.go

@@ -8,7 +8,7 @@ messages:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph'}
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator runs there'}
   seen: 'nodes is forbidden: User "system:serviceaccount:monitoring:exporter" cannot list resource "nodes" in API group "" at the cluster scope'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go
 - id: kubernetes-create-session-key-disk-quota-exceeded
   says: 'create session key: disk quota exceeded'
   lasts: true
@@ -35,7 +35,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit resourcequota {quota}'}
   seen: 'pods "rook-ceph-osd-0" is forbidden: exceeded quota: compute, requested: limits.memory=4Gi, used: limits.memory=30Gi, limited: limits.memory=32Gi'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go
 - id: kubernetes-failed-fetch-token-serviceaccounts-not-found
   says: 'failed to fetch token: serviceaccounts "{account}" not found'
   lasts: true
@@ -44,7 +44,7 @@ messages:
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'for an account of Rook, without Helm, in the namespace rook-ceph'}
   seen: 'MountVolume.SetUp failed for volume "kube-api-access-lppj9" : failed to fetch token: serviceaccounts "rook-ceph-osd" not found'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/token/token_manager.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/token/token_manager.go
 - id: kubernetes-failed-list-unauthorized
   says: 'failed to list {type}: Unauthorized'
   lasts: true
@@ -63,7 +63,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to set requests and limits in spec.resources'}
   - {changes: 'kubectl -n {object_ns} delete resourcequota {quota}', if: 'or, if the namespace needs no quota'}
   seen: 'pods "rook-ceph-detect-version-x" is forbidden: failed quota: compute: must specify limits.cpu for: cmd-reporter,init-copy-binaries'
-  source: https://github.com/kubernetes/apiserver/blob/master/pkg/admission/plugin/resourcequota/controller.go
+  source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/admission/plugin/resourcequota/controller.go
 - id: kubernetes-leases-coordination-forbidden
   says: 'leases.coordination.k8s.io "{lease}" is forbidden'
   means: 'its ServiceAccount may not use the lease {lease}, so no pod becomes the leader and nobody does the work'
@@ -80,7 +80,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'if only this pod is hit'}
   seen: 'failed to fetch token: serviceaccounts "default" is forbidden: node requested token bound to a pod scheduled on a different node'
-  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/noderestriction/admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/noderestriction/admission.go
 - id: kubernetes-nodeport-forbidden-may-not-used-when-type
   says: 'nodePort: Forbidden: may not be used when `type` is ''ClusterIP'''
   lasts: true
@@ -89,14 +89,14 @@ messages:
   run:
   - {changes: 'kubectl replace -f <file>', if: 'for a service of your own, with a manifest without nodePort'}
   seen: 'Service "rook-ceph-mgr-dashboard-external-https" is invalid: spec.ports[0].nodePort: Forbidden: may not be used when `type` is ''ClusterIP'''
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-privileged-forbidden-disallowed-cluster-policy
   says: 'privileged: Forbidden: disallowed by cluster policy'
   lasts: true
   means: 'the API server runs with --allow-privileged=false, and neither OSDs nor CSI drivers work without privileged containers'
   cure: 'Start kube-apiserver with --allow-privileged=true on every control plane node. To keep other pods from it, use Pod Security labels on their namespaces.'
   seen: 'Pod "csi-rbdplugin-x2x4z" is invalid: spec.containers[0].securityContext.privileged: Forbidden: disallowed by cluster policy'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-quota-exceeded-limit-region
   says: 'Quota ''{quota}'' exceeded. Limit: {limit} in region'
   means: 'the Google Cloud project has used up its quota {quota} of {limit} in this region'
@@ -111,4 +111,4 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit resourcequota {quota}', if: 'if it names a resource that does not exist'}
   seen: 'Error creating: pods "rook-ceph-osd-3-7c9f-" is forbidden: status unknown for quota: compute, resources: limits.cpu,limits.memory'
-  source: https://github.com/kubernetes/apiserver/blob/master/pkg/admission/plugin/resourcequota/controller.go
+  source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/admission/plugin/resourcequota/controller.go

@@ -7,7 +7,7 @@ messages:
   run:
   - {reads: 'cat /sys/module/apparmor/parameters/enabled', on: '{node}'}
   seen: 'unable to apply profile: apparmor: config provided but apparmor not supported'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/apparmor/apparmor.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/apparmor/apparmor.go
 - id: kubernetes-apparmor-profile-not-found
   says: 'apparmor profile not found {profile}'
   lasts: true
@@ -16,7 +16,7 @@ messages:
   run:
   - {changes: 'apparmor_parser -r <file>', on: '{node}', if: 'with the file of the profile'}
   seen: 'Error: failed to get container spec opts: failed to generate apparmor spec opts: apparmor profile not found k8s-apparmor-example-allow-write'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/sputil/apparmor_linux.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/sputil/apparmor_linux.go
 - id: kubernetes-attr-exec-invalid-argument
   says: 'attr/exec: invalid argument'
   lasts: true
@@ -35,7 +35,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if a workload of your own may run without the profile'}
   seen: 'Cannot enforce AppArmor: AppArmor is not enabled on the host'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/security/apparmor/validate.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/security/apparmor/validate.go
 - id: kubernetes-cannot-set-blockownerdeletion-if-ownerreference
   says: 'cannot set blockOwnerDeletion if an ownerReference refers to a resource you can''t set finalizers on'
   lasts: true
@@ -45,7 +45,7 @@ messages:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph'}
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator runs there'}
   seen: 'deployments.apps "rook-ceph.rbd.csi.ceph.com-ctrlplugin" is forbidden: cannot set blockOwnerDeletion if an ownerReference refers to a resource you can''t set finalizers on: , <nil>'
-  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/gc/gc_admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/gc/gc_admission.go
 - id: kubernetes-cannot-set-blockownerdeletion-if-ownerreference-in-mgr
   says: 'cannot set blockOwnerDeletion if an ownerReference refers to a resource you can''t set finalizers on'
   in: [rook-ceph-mgr]
@@ -62,7 +62,7 @@ messages:
   means: the security context forbids root, and the image gives its user as a name instead of a number
   cure: Set runAsUser to the number of that user at the source.
   seen: 'Error: container has runAsNonRoot and image has non-numeric user (ceph), cannot verify user is non-root'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kuberuntime/security_context_others.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kuberuntime/security_context_others.go
 - id: kubernetes-config-provided-apparmor-profile-not-loaded
   says: 'config provided AppArmor profile "{profile}" not loaded'
   lasts: true
@@ -72,7 +72,7 @@ messages:
   - {disrupts: 'systemctl restart crio', on: '{node}', if: 'if it is crio-default'}
   - {changes: 'apparmor_parser -r <file>', on: '{node}', if: 'else, with the file of the profile'}
   seen: 'Error: config provided AppArmor profile "storage-strict" not loaded'
-  source: https://github.com/cri-o/cri-o/blob/main/internal/config/apparmor/apparmor_linux.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/config/apparmor/apparmor_linux.go
 - id: kubernetes-config-provided-but-seccomp-not-supported
   says: 'config provided but seccomp not supported'
   lasts: true
@@ -81,20 +81,20 @@ messages:
   run:
   - {reads: 'runc --version', on: '{node}'}
   seen: 'runc create failed: unable to start container process: seccomp: config provided but seccomp not supported'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/seccomp/seccomp_unsupported.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/seccomp/seccomp_unsupported.go
 - id: kubernetes-container-runasnonroot-image-will-run-root
   says: 'container has runAsNonRoot and image will run as root'
   means: the security context forbids root, but the image starts as root
   cure: 'Set runAsUser to a number other than 0 at the source (chart value or custom resource), or remove runAsNonRoot. Rook''s own pods have the right values: look for a policy that changes pods.'
   look: ['Object spec.securityContext']
   seen: 'Error: container has runAsNonRoot and image will run as root (pod: "rook-ceph-tools_rook-ceph", container: rook-ceph-tools)'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kuberuntime/security_context_others.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kuberuntime/security_context_others.go
 - id: kubernetes-container-runasuser-breaks-non-root-policy
   says: 'container''s runAsUser breaks non-root policy'
   means: the pod asks for user 0 while its security context forbids root
   cure: Remove runAsNonRoot or set another runAsUser at the source. If Rook made the pod, look for a policy that changes pods and exclude its namespace.
   seen: 'Error: container''s runAsUser breaks non-root policy (pod: "rook-ceph-osd-0_rook-ceph", container: activate)'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kuberuntime/security_context_others.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kuberuntime/security_context_others.go
 - id: kubernetes-disk-resource-already-being-used
   says: 'The disk resource ''{disk}'' is already being used by'
   means: 'Google Cloud still has the disk attached to another instance'
@@ -130,7 +130,7 @@ messages:
   - {changes: 'echo ''{sysctl}=<value>'' >> /etc/sysctl.d/90-pods.conf && sysctl -p /etc/sysctl.d/90-pods.conf', on: '{node}', if: 'if the node needs the value'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to take it out of a workload of your own'}
   seen: 'SysctlForbidden: forbidden sysctl: "net.core.somaxconn" not allowed with host net enabled'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/sysctl/allowlist.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/sysctl/allowlist.go
 - id: kubernetes-forbidden-sysctl-not-allowlisted
   says:
   - 'forbidden sysctl: "{sysctl}" not allowlisted'
@@ -146,7 +146,7 @@ messages:
   - 'forbidden sysctl: "net.core.somaxconn" not allowlisted'
   - 'SysctlForbidden: forbidden sysctl: "net.core.somaxconn" not allowlisted'
   source:
-  - https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/sysctl/allowlist.go
+  - https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/sysctl/allowlist.go
   - https://kubernetes.io/docs/tasks/administer-cluster/sysctl-cluster/
 - id: kubernetes-fs-may-detach-mounts-sysctl-expected-1
   says: 'fs.may_detach_mounts sysctl: expected 1'
@@ -156,7 +156,7 @@ messages:
   run:
   - {changes: 'echo ''fs.may_detach_mounts=1'' > /etc/sysctl.d/90-detach-mounts.conf && sysctl -p /etc/sysctl.d/90-detach-mounts.conf', on: '{node}'}
   seen: 'fs.may_detach_mounts sysctl: expected 1, got 0; this may result in "device or resource busy" errors while stopping or removing containers'
-  source: https://github.com/cri-o/cri-o/blob/main/internal/config/node/sysctl_linux.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/config/node/sysctl_linux.go
 - id: kubernetes-fsgroup-invalid-value-not-allowed-group
   says: 'fsGroup: Invalid value: {...}: {group} is not an allowed group'
   unless: 'hostPath volumes are not allowed'
@@ -238,7 +238,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when Ceph is healthy and the node reaches the OSDs'}
   - {reads: 'dmesg -T | tail -50', on: '{node}'}
   seen: 'Error: relabel failed /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: lsetxattr /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount/data: input/output error'
-  source: https://github.com/cri-o/cri-o/blob/main/server/label_linux.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/server/label_linux.go
 - id: kubernetes-runasuser-invalid-value-must-ranges
   says: 'runAsUser: Invalid value: {user}: must be in the ranges: [{low}, {high}]'
   unless: 'hostPath volumes are not allowed'
@@ -267,7 +267,7 @@ messages:
   run:
   - {reads: 'grep SECCOMP /boot/config-$(uname -r)', on: '{node}'}
   seen: 'Error: seccomp is not enabled, cannot run with custom profile'
-  source: https://github.com/cri-o/cri-o/blob/main/internal/config/seccomp/seccomp.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/config/seccomp/seccomp.go
 - id: kubernetes-selinux-label-specified-config-but-disabled-not-supported
   says: 'selinux label is specified in config, but selinux is disabled or not supported'
   lasts: true
@@ -276,7 +276,7 @@ messages:
   run:
   - {reads: 'getenforce; cat /proc/cmdline', on: '{node}'}
   seen: 'runc create failed: selinux label is specified in config, but selinux is disabled or not supported: unknown'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/configs/validate/validator.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/configs/validate/validator.go
 - id: kubernetes-selinuxchangepolicy-conflicts-pod-uses-same-volume
   says: 'SELinuxChangePolicy "{policy}" conflicts with pod {other} that uses the same volume'
   weak: true
@@ -287,7 +287,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"seLinuxChangePolicy":"Recursive"}}}}}''', if: 'for the workloads of both pods'}
   seen: 'SELinuxChangePolicy "Recursive" conflicts with pod web-2 that uses the same volume as this pod with SELinuxChangePolicy "MountOption". If both pods land on the same node, only one of them may access the volume.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/volume/selinuxwarning/cache/conflict.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/selinuxwarning/cache/conflict.go
 - id: kubernetes-selinuxlabel-conflicts-another-pod-uses-same-volume
   says: 'SELinuxLabel"{label}" conflicts with another pod that uses the same volume'
   weak: true
@@ -298,7 +298,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"seLinuxOptions":{"level":"<level>"}}}}}}''', if: 'for the workloads of both pods, with the same level'}
   seen: 'SELinuxLabel"system_u:object_r:container_file_t:s0:c1,c2" conflicts with another pod that uses the same volume as this pod with a different SELinuxLabel. If both pods land on the same node, only one of them may access the volume.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/volume/selinuxwarning/cache/conflict.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/selinuxwarning/cache/conflict.go
 - id: kubernetes-selinuxlabel-conflicts-pod-uses-same-volume
   says: 'SELinuxLabel "{label}" conflicts with pod {other} that uses the same volume'
   weak: true
@@ -309,7 +309,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"seLinuxOptions":{"level":"<level>"}}}}}}''', if: 'for the workloads of both pods, with the same level'}
   seen: 'SELinuxLabel "system_u:object_r:container_file_t:s0:c1,c2" conflicts with pod web-2 that uses the same volume as this pod with SELinuxLabel "system_u:object_r:container_file_t:s0:c3,c4". If both pods land on the same node, only one of them may access the volume.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/volume/selinuxwarning/cache/conflict.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/selinuxwarning/cache/conflict.go
 - id: kubernetes-sysctl-not-allowed-host-network-namespace
   says: 'sysctl "{sysctl}" not allowed in host network namespace'
   lasts: true
@@ -320,7 +320,7 @@ messages:
   - {changes: 'echo ''{sysctl}=<value>'' >> /etc/sysctl.d/90-pods.conf && sysctl -p /etc/sysctl.d/90-pods.conf', on: '{node}', if: 'if the node needs the value'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to take it out of a workload of your own'}
   seen: 'runc create failed: sysctl "net.core.somaxconn" not allowed in host network namespace'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/configs/validate/validator.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/configs/validate/validator.go
 - id: kubernetes-sysctl-not-separate-kernel-namespace
   says: 'sysctl "{sysctl}" is not in a separate kernel namespace'
   lasts: true
@@ -331,7 +331,7 @@ messages:
   - {changes: 'echo ''{sysctl}=<value>'' >> /etc/sysctl.d/90-pods.conf && sysctl -p /etc/sysctl.d/90-pods.conf', on: '{node}', if: 'if the node needs the value'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to take it out of a workload of your own'}
   seen: 'runc create failed: sysctl "fs.aio-max-nr" is not in a separate kernel namespace'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/configs/validate/validator.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/configs/validate/validator.go
 - id: kubernetes-unable-apply-apparmor-profile
   says: 'unable to apply apparmor profile'
   lasts: true
@@ -341,7 +341,7 @@ messages:
   - {disrupts: 'apt-get install apparmor && systemctl restart containerd', on: '{node}', if: 'on Debian or Ubuntu with containerd'}
   - {disrupts: 'zypper install apparmor-parser && systemctl restart containerd', on: '{node}', if: 'on SUSE with containerd'}
   seen: 'unable to start container process: error during container init: unable to apply apparmor profile: apparmor failed to apply profile: write /proc/thread-self/attr/apparmor/exec: no such file or directory'
-  source: https://github.com/opencontainers/runc/blob/main/libcontainer/apparmor/apparmor_linux.go
+  source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/apparmor/apparmor_linux.go
 - id: kubernetes-unable-signal-init-permission-denied
   says: 'unable to signal init: permission denied'
   lasts: true

@@ -32,7 +32,7 @@ messages:
   means: 'something adds allowPrivilegeEscalation: false to a container that must be privileged, mostly a mutating policy of the cluster'
   cure: 'Exclude the namespaces of Rook and of the CSI drivers from that policy (Kyverno, Gatekeeper or the like). The pods follow by themselves within minutes.'
   seen: 'Error creating: Pod "rook-ceph-osd-prepare-worker-1-x2x4z" is invalid: spec.containers[0].securityContext: Invalid value: core.SecurityContext{}: cannot set `allowPrivilegeEscalation` to false and `privileged` to true'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-client-timeout-exceeded-while-awaiting-headers
   says: 'Client.Timeout exceeded while awaiting headers'
   weak: true
@@ -66,14 +66,14 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"priority":null}}}}''', if: 'for a workload of your own'}
   seen: 'Error creating: pods "rook-ceph-tools-" is forbidden: the integer value of priority (0) must not be provided in pod spec; priority admission controller computed 1000000 from the given PriorityClass name'
-  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/priority/admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/priority/admission.go
 - id: kubernetes-job-active-longer-than-specified-deadline
   says: 'Job was active longer than specified deadline'
   means: 'the job was ended because it ran longer than its activeDeadlineSeconds'
   cure: 'Give its pod what it waited for: correct an image that is not pulled, get its claim bound, or make room on a node. If the work only takes long, raise activeDeadlineSeconds. Then start the job again. The operator makes its own jobs anew at its next run.'
   look: ['Pods {object_ns} job-name={object}']
   seen: 'DeadlineExceeded: Job was active longer than specified deadline'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/job/job_controller.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/job/job_controller.go
 - id: kubernetes-job-reached-specified-backoff-limit
   says: 'Job has reached the specified backoff limit'
   weak: true
@@ -83,14 +83,14 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} delete job <job>', if: 'when the cause is cured, if an operator or chart makes the job anew'}
   seen: 'BackoffLimitExceeded Job has reached the specified backoff limit'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/job/job_controller.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/job/job_controller.go
 - id: kubernetes-lowercase-rfc-1123-must-consist
   says: 'a lowercase RFC 1123 {kind} must consist of'
   weak: true
   means: 'a name has a capital letter, an underscore, a space or another sign that Kubernetes does not allow in names'
   cure: 'Use only a to z, 0 to 9 and "-", and begin and end with a letter or digit. Where Ceph itself needs such a name, as ".mgr" for a pool, give the object another name and set spec.name.'
   seen: 'The CephBlockPool "Replica_Pool" is invalid: metadata.name: Invalid value: "Replica_Pool": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, ''-'' or ''.'', and must start and end with an alphanumeric character'
-  source: https://github.com/kubernetes/apimachinery/blob/master/pkg/util/validation/validation.go
+  source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/util/validation/validation.go
 - id: kubernetes-may-not-specified-when-value-not-empty
   says: 'may not be specified when `value` is not empty'
   lasts: true
@@ -99,7 +99,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the manifest has only one of the two, to remove the old field'}
   seen: 'Deployment "app" is invalid: spec.template.spec.containers[0].env[2].valueFrom: Invalid value: "": may not be specified when `value` is not empty'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-must-less-than-equal-limit
   says: 'must be less than or equal to {resource} limit'
   lasts: true
@@ -109,7 +109,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to correct its limit in spec.resources'}
   seen: 'Deployment.apps "rook-ceph-osd-0" is invalid: spec.template.spec.containers[0].resources.requests: Invalid value: "4Gi": must be less than or equal to memory limit of 2Gi'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-no-priorityclass-name-found
   says: 'no PriorityClass with name {class} was found'
   lasts: true
@@ -120,7 +120,7 @@ messages:
   - {changes: 'kubectl create priorityclass {class} --value=<priority>', if: 'to create it'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'or, to name another in spec.priorityClassNames'}
   seen: 'Error creating: pods "rook-ceph-osd-1-77-x" is forbidden: no PriorityClass with name storage-high was found'
-  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/priority/admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/priority/admission.go
 - id: kubernetes-no-template-library-associated
   says: 'no template "library.{template}" associated with template'
   lasts: true
@@ -129,7 +129,7 @@ messages:
   run:
   - {changes: 'helm dependency build', if: 'in the folder of the chart'}
   seen: 'INSTALLATION FAILED: template: rook-ceph/templates/rolebinding.yaml:4:8: executing "rook-ceph/templates/rolebinding.yaml" at <include "library.rook-ceph.labels" .>: error calling include: template: no template "library.rook-ceph.labels" associated with template "gotpl"'
-  source: https://github.com/rook/rook/blob/master/deploy/charts/rook-ceph/Chart.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/charts/rook-ceph/Chart.yaml
 - id: kubernetes-proxyconnect-tcp
   says: 'proxyconnect tcp:'
   lasts: true
@@ -143,7 +143,7 @@ messages:
   means: 'the labels that the workload looks for are not those that it gives its pods'
   cure: 'Make spec.selector.matchLabels and spec.template.metadata.labels equal. The selector of one that exists cannot change: then correct the labels of the template, or delete the workload and create it anew; its claims stay.'
   seen: 'The Deployment "app" is invalid: spec.template.metadata.labels: Invalid value: map[string]string{"app":"web"}: `selector` does not match template `labels`'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/apps/validation/validation.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/apps/validation/validation.go
 - id: kubernetes-timed-out-waiting-dependency-graph-builder-sync
   says: 'timed out waiting for dependency graph builder sync during GC sync'
   lasts: true
@@ -152,7 +152,7 @@ messages:
   run:
   - {changes: 'kubectl delete apiservice <name>', if: 'only if the software behind it is gone'}
   seen: 'E1223 10:00:00.000000 1 garbagecollector.go:251] "Unhandled Error" err="timed out waiting for dependency graph builder sync during GC sync (attempt 12)"'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/garbagecollector/garbagecollector.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/garbagecollector/garbagecollector.go
 - id: kubernetes-yaml-line-did-not-find-expected-key
   says: 'yaml: line {line}: did not find expected key'
   unless: 'will not be applied'

@@ -4,7 +4,7 @@ messages:
   means: the volume of the claim was deleted while the claim still names it
   cure: Recreate the PersistentVolume with the same name if its data still exists in the storage. If not, delete the claim and restore a backup.
   seen: '0/3 nodes are available: 3 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s).'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/binder.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/binder.go
 - id: kubernetes-did-not-enough-free-storage
   says: 'did not have enough free storage'
   means: 'the driver of the volume says that no node has enough free space for it (CSIStorageCapacity)'
@@ -12,7 +12,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n <namespace of the driver> rollout restart deployment <controller of the driver>', if: 'if there is enough space'}
   seen: '0/3 nodes are available: 3 node(s) did not have enough free storage.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/binder.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/binder.go
 - id: kubernetes-did-not-find-available-persistent-volumes-bind
   says: 'didn''t find available persistent volumes to bind'
   means: the claim wants a volume made by hand (local volumes), and no free one fits its size, class and node
@@ -20,14 +20,14 @@ messages:
   run:
   - {changes: 'kubectl create -f <file>', if: 'with a new PersistentVolume on a free disk'}
   seen: '0/3 nodes are available: 3 node(s) didn''t find available persistent volumes to bind.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/binder.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/binder.go
 - id: kubernetes-did-not-free-ports-requested-pod
   says: 'didn''t have free ports for the requested pod ports'
   means: another pod on each free node already has a host port that this pod wants
   cure: 'Take one of the two pods off the host network, or give it another port: a second daemon or CSI pod on the node has the same one. With spec.network.provider: host only one monitor fits on a node.'
   look: ['CephCluster spec.network.provider']
   seen: '0/3 nodes are available: 3 node(s) didn''t have free ports for the requested pod ports.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/nodeports/node_ports.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodeports/node_ports.go
 - id: kubernetes-did-not-match-constraints-missing-required-label
   says: 'didn''t match pod topology spread constraints (missing required label)'
   lasts: true
@@ -38,13 +38,13 @@ messages:
   - {changes: 'kubectl label node <node> <topology key>=<zone>', if: 'for each storage node'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'or, for daemons of Ceph, to correct topologyKey'}
   seen: '0/3 nodes are available: 3 node(s) didn''t match pod topology spread constraints (missing required label).'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/podtopologyspread/plugin.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/podtopologyspread/plugin.go
 - id: kubernetes-did-not-match-pod-affinity-rules
   says: 'didn''t match pod affinity rules'
   means: no free node runs the pod that this one wants beside it
   cure: Start the other pod first, or correct podAffinity of this one.
   seen: '0/3 nodes are available: 3 node(s) didn''t match pod affinity rules.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
 - id: kubernetes-did-not-match-pod-anti-affinity-rules
   says: 'didn''t match pod anti-affinity rules'
   means: every free node already runs a pod that this one must not share a node with
@@ -55,7 +55,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PROVISIONER_REPLICAS":"1"}}''', if: 'for the CSI controller on one node, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"controllerPlugin":{"replicas":1}}}''', if: 'the same from Rook 1.20'}
   seen: '0/3 nodes are available: 3 node(s) didn''t match pod anti-affinity rules.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
 - id: kubernetes-did-not-match-pod-node-affinity-selector
   says: 'didn''t match Pod''s node affinity/selector'
   means: no free node has the labels that this pod asks for
@@ -65,7 +65,7 @@ messages:
   - {changes: 'kubectl label node <node> --overwrite kubernetes.io/hostname=<old name>', if: 'if the node is back, but with another label'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.placement is wrong'}
   seen: '0/3 nodes are available: 3 node(s) didn''t match Pod''s node affinity/selector.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go
 - id: kubernetes-did-not-match-pod-topology-spread-constraints
   says: 'didn''t match pod topology spread constraints'
   means: the pods would be spread too unevenly over zones or nodes
@@ -74,19 +74,19 @@ messages:
   - {changes: 'kubectl label node <node> <topology key>=<zone>', if: 'if a node lacks the topology key'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'or, to set whenUnsatisfiable to ScheduleAnyway in the placement'}
   seen: '0/3 nodes are available: 3 node(s) didn''t match pod topology spread constraints.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/podtopologyspread/plugin.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/podtopologyspread/plugin.go
 - id: kubernetes-did-not-match-requested-node-name
   says: 'didn''t match the requested node name'
   means: the pod may run on one named node only, and that node is not there
   cure: 'Bring that node back, or remove the pod''s owner if the node is gone for good.'
   seen: '0/3 nodes are available: 3 node(s) didn''t match the requested node name.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/nodename/node_name.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodename/node_name.go
 - id: kubernetes-did-not-satisfy-existing-pods-anti-affinity
   says: 'didn''t satisfy existing pods anti-affinity rules'
   means: pods that already run forbid this one on their nodes
   cure: Add a node, or change the anti-affinity of the pods that run there.
   seen: '0/3 nodes are available: 3 node(s) didn''t satisfy existing pods anti-affinity rules.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
 - id: kubernetes-error-processing-pvc-not-bound
   says: 'error processing PVC {claim}: PVC is not bound'
   lasts: true
@@ -96,7 +96,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"nodeName":null,"nodeSelector":{"kubernetes.io/hostname":"{node}"}}}}}''', if: 'if the template of a workload of your own sets nodeName'}
   seen: 'failed to process volumes=[data]: error processing PVC default/data: PVC is not bound'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
 - id: kubernetes-exceed-max-volume-count
   says: 'exceed max volume count'
   means: the nodes have as many volumes attached as their CSI driver allows
@@ -104,14 +104,14 @@ messages:
   run:
   - {disrupts: 'kubectl delete volumeattachment <name>', if: 'only if its pod is gone and the node no longer uses the volume'}
   seen: '0/3 nodes are available: 3 node(s) exceed max volume count.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/nodevolumelimits/csi.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodevolumelimits/csi.go
 - id: kubernetes-insufficient
   says: 'Insufficient {vendor}/{device}'
   means: 'no free node offers as many devices of the kind in the message as this pod asks for'
   cure: 'See in allocatable of the nodes how many there are. If it is 0 or absent, the device plugin that announces them does not run there or finds no device; for SR-IOV networks compare resourceName of the SriovNetworkNodePolicy with that of the NetworkAttachmentDefinition.'
   look: ['Node status.allocatable']
   seen: '0/3 nodes are available: 3 Insufficient nvidia.com/gpu. preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/noderesources/fit.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/noderesources/fit.go
 - id: kubernetes-insufficient-cpu
   says: 'Insufficient cpu'
   means: no free node has as much CPU left as this pod requests
@@ -120,7 +120,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to lower its request in spec.resources'}
   seen: '0/3 nodes are available: 3 Insufficient cpu.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/noderesources/fit.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/noderesources/fit.go
 - id: kubernetes-insufficient-cpu-in-csi
   says: 'Insufficient cpu'
   in: [csi-, rook-ceph.rbd.csi, rook-ceph.cephfs.csi, rook-ceph.nfs.csi]
@@ -133,14 +133,14 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to lower the requests, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20'}
   seen: '0/3 nodes are available: 1 Insufficient cpu, 2 node(s) didn''t match Pod''s node affinity/selector.'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: kubernetes-insufficient-ephemeral-storage
   says: 'Insufficient ephemeral-storage'
   means: no free node has as much local disk space left as this pod requests
   cure: Lower the request for ephemeral-storage, or enlarge the disk of /var/lib/kubelet.
   look: ['Object spec.containers.*.resources.requests.ephemeral-storage', 'Node status.allocatable.ephemeral-storage']
   seen: '0/3 nodes are available: 3 Insufficient ephemeral-storage.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/noderesources/fit.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/noderesources/fit.go
 - id: kubernetes-insufficient-hugepages
   says: 'Insufficient hugepages-{size}'
   means: 'no free node has as many huge pages of {size} left as this pod requests'
@@ -149,7 +149,7 @@ messages:
   run:
   - {disrupts: 'echo ''vm.nr_hugepages=<number>'' > /etc/sysctl.d/90-hugepages.conf && sysctl -p /etc/sysctl.d/90-hugepages.conf && systemctl restart kubelet', on: '{node}', if: 'for pages of the default size'}
   seen: '0/3 nodes are available: 3 Insufficient hugepages-2Mi.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/noderesources/fit.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/noderesources/fit.go
 - id: kubernetes-insufficient-memory
   says: 'Insufficient memory'
   means: no free node has as much memory left as this pod requests
@@ -158,7 +158,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to lower its request in spec.resources (an OSD needs 2Gi)'}
   seen: '0/3 nodes are available: 3 Insufficient memory.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/noderesources/fit.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/noderesources/fit.go
 - id: kubernetes-insufficient-memory-in-csi
   says: 'Insufficient memory'
   in: [csi-, rook-ceph.rbd.csi, rook-ceph.cephfs.csi, rook-ceph.nfs.csi]
@@ -171,7 +171,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to lower the requests, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20'}
   seen: '0/3 nodes are available: 1 Insufficient memory, 2 node(s) didn''t match Pod''s node affinity/selector.'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: kubernetes-insufficient-quota-match-these-scopes
   says: 'insufficient quota to match these scopes'
   means: the cluster allows the priority class of this pod only in namespaces with a quota for it (as on GKE)
@@ -180,14 +180,14 @@ messages:
   run:
   - {changes: 'echo ''{"apiVersion":"v1","kind":"ResourceQuota","metadata":{"name":"critical-pods"},"spec":{"hard":{"pods":"1000"},"scopeSelector":{"matchExpressions":[{"scopeName":"PriorityClass","operator":"In","values":["system-node-critical","system-cluster-critical"]}]}}}'' | kubectl -n {object_ns} apply -f -'}
   seen: 'pods "csi-rbdplugin-1" is forbidden: insufficient quota to match these scopes: [{PriorityClass In [system-node-critical system-cluster-critical]}]'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go
 - id: kubernetes-kubelet-insufficient-memory-available
   says: 'kubelet has insufficient memory available'
   lasts: true
   means: 'the node is short of memory, so its kubelet stops pods'
   cure: 'See which pods take more than they request, and limit or move them. Give OSDs a memory request as high as their limit, so that they are stopped last.'
   seen: 'kubelet has insufficient memory available'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/nodestatus/setters.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/nodestatus/setters.go
 - id: kubernetes-kubelet-insufficient-pid-available
   says: 'kubelet has insufficient PID available'
   means: 'the node is near its limit of processes, so its kubelet stops pods'
@@ -195,14 +195,14 @@ messages:
   run:
   - {reads: 'ps -eo nlwp,pid,comm --sort=-nlwp | head', on: '{node}'}
   seen: 'kubelet has insufficient PID available'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/nodestatus/setters.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/nodestatus/setters.go
 - id: kubernetes-local-volume-requires-node-affinity
   says: 'Local volume requires node affinity'
   lasts: true
   means: 'a local PersistentVolume must say on which node its disk is (nodeAffinity), and this one does not'
   cure: 'Add spec.nodeAffinity with kubernetes.io/hostname of the node, as cluster-on-local-pvc.yaml of Rook shows it, and create the volume again.'
   seen: 'PersistentVolume "local0-0" is invalid: spec.nodeAffinity: Required value: Local volume requires node affinity'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-mountvolume-nodeaffinity-check-failed
   says: 'MountVolume.NodeAffinity check failed'
   means: the volume belongs to another node than the one the pod runs on
@@ -214,7 +214,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}'}
   - {changes: 'kubectl label node <node> --overwrite kubernetes.io/hostname=<old name>', if: 'if the node of the volume was renamed'}
   seen: 'MountVolume.NodeAffinity check failed for volume "local-pv-1" : no matching NodeSelectorTerms'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/util/operationexecutor/operation_generator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/operationexecutor/operation_generator.go
 - id: kubernetes-no-available-volume-zone
   says: 'had no available volume zone'
   means: the volume lies in a zone where no free node is
@@ -222,7 +222,7 @@ messages:
   run:
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone>', if: 'if a node lacks the label of its zone'}
   seen: '0/3 nodes are available: 3 node(s) had no available volume zone.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumezone/volume_zone.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumezone/volume_zone.go
 - id: kubernetes-no-nodes-available-schedule-pods
   says: 'no nodes available to schedule pods'
   means: 'no node is registered in this cluster'
@@ -230,7 +230,7 @@ messages:
   run:
   - {disrupts: 'systemctl restart kubelet', on: 'each node', if: 'if the Node objects are gone'}
   seen: 'no nodes available to schedule pods'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/schedule_one.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/schedule_one.go
 - id: kubernetes-node-affinity-does-not-match-no-matching
   says: 'node affinity doesn''t match node "{node_name}": no matching NodeSelectorTerms'
   lasts: true
@@ -240,7 +240,7 @@ messages:
   run:
   - {changes: 'kubectl label node <node> --overwrite <label>=<former value>', if: 'if the node has lost a label'}
   seen: 'running PreBind plugin "VolumeBinding": binding volumes: pv "pvc-1" node affinity doesn''t match node "worker1": no matching NodeSelectorTerms'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/binder.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/binder.go
 - id: kubernetes-node-did-not-match-persistentvolume-affinity
   says: 'node(s) didn''t match PersistentVolume''s node affinity'
   lasts: true
@@ -250,7 +250,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.placement keeps a daemon of Ceph away from its volume'}
   seen: '0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn''t match PersistentVolume''s node affinity.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/binder.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/binder.go
 - id: kubernetes-node-did-not-satisfy-plugin-simultaneously
   says: 'node(s) didn''t satisfy plugin(s) [{...}] simultaneously'
   lasts: true
@@ -262,7 +262,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to allow the node of the volume in spec.placement'}
   seen: '0/6 nodes are available: 6 node(s) didn''t satisfy plugin(s) [NodeAffinity VolumeBinding] simultaneously.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/runtime/framework.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/runtime/framework.go
 - id: kubernetes-persistentvolumeclaim-being-deleted
   says: 'persistentvolumeclaim "{claim}" is being deleted'
   means: 'claim {claim} was deleted while pods still use it, so no new pod may start with it'
@@ -273,7 +273,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod <pods that use the claim>', if: 'only when the policy is Retain'}
   - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"claimRef":null}}''', if: 'when the claim is gone, before it is made again'}
   seen: '0/3 nodes are available: persistentvolumeclaim "data" is being deleted.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
 - id: kubernetes-persistentvolumeclaim-not-found
   says: 'persistentvolumeclaim "{claim}" not found'
   means: 'claim {claim}, which the pod uses, does not exist in its namespace'
@@ -282,7 +282,7 @@ messages:
   - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'if its volume is Released, to keep it for a new claim of this name'}
   - {changes: 'kubectl -n {object_ns} create -f <file>', if: 'with the manifest of the claim (for an old volume with its name in spec.volumeName)'}
   seen: '0/3 nodes are available: persistentvolumeclaim "data" not found. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
 - id: kubernetes-pod-node-label-selector-conflicts-namespace
   says: 'pod node label selector conflicts with its namespace node label selector'
   lasts: true
@@ -295,7 +295,7 @@ messages:
   - {changes: 'kubectl annotate namespace {object_ns} scheduler.alpha.kubernetes.io/node-selector-', if: 'if its pods may run on all nodes'}
   - {changes: 'kubectl annotate namespace {object_ns} --overwrite openshift.io/node-selector=', if: 'the same on OpenShift'}
   seen: 'Error creating: pods "rook-ceph-osd-0-" is forbidden: pod node label selector conflicts with its namespace node label selector'
-  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/podnodeselector/admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/podnodeselector/admission.go
 - id: kubernetes-pod-tolerations-possibly-merged-namespace-default
   says: 'pod tolerations (possibly merged with namespace default tolerations) conflict with its'
   lasts: true
@@ -306,14 +306,14 @@ messages:
   - {changes: 'kubectl edit namespace {object_ns}', if: 'to add the tolerations to the list'}
   - {changes: 'kubectl annotate namespace {object_ns} scheduler.alpha.kubernetes.io/tolerationsWhitelist-', if: 'or, to allow all'}
   seen: 'Error creating: pods "csi-rbdplugin-" is forbidden: pod tolerations (possibly merged with namespace default tolerations) conflict with its namespace whitelist'
-  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/podtolerationrestriction/admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/podtolerationrestriction/admission.go
 - id: kubernetes-pod-unbound-immediate-persistentvolumeclaims
   says: 'pod has unbound immediate PersistentVolumeClaims'
   means: the volume that the pod needs has not been made yet
   cure: 'Create the StorageClass of its claim if that is missing, or get the provisioner of that class to run. If the claim names no class and there is no default one, set a default. The claim''s events name any other reason. The pod starts by itself when the claim is bound.'
   look: ['StorageClass/{storageclass} provisioner']
   seen: '0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
 - id: kubernetes-preempting-accommodate-higher-priority-pod
   says: 'preempting to accommodate a higher priority pod'
   lasts: true
@@ -323,7 +323,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"priorityClassName":"<class>"}}}}''', if: 'for a workload of your own'}
   seen: 'default-scheduler: preempting to accommodate a higher priority pod'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/preemption/preemption.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/preemption/preemption.go
 - id: kubernetes-preempting-accommodate-higher-priority-pod-scheduler-removed-ceph
   says: 'preempting to accommodate a higher priority pod'
   in: [rook-ceph-mon, rook-ceph-osd, rook-ceph-mgr, rook-ceph-mds, rook-ceph-rgw]
@@ -334,14 +334,14 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"priorityClassNames":{"mon":"system-node-critical","osd":"system-node-critical","mgr":"system-cluster-critical"}}}''', if: 'when all PGs are active+clean (monitors, managers and OSDs restart one after the other)'}
   seen: 'default-scheduler: preempting to accommodate a higher priority pod'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: kubernetes-provisioning-failed-pvc
   says: 'provisioning failed for PVC "{claim}"'
   weak: true
   means: 'the volume of claim {claim} could not be made for the node that was chosen for the pod'
   cure: 'Look at the events of the claim, which name the reason. The scheduler tries another node by itself.'
   seen: 'running PreBind plugin "VolumeBinding": binding volumes: provisioning failed for PVC "data-db-0"'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/binder.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/binder.go
 - id: kubernetes-running-prebind-plugin-volumebinding-binding-volumes
   says: 'running PreBind plugin "VolumeBinding": binding volumes'
   weak: true
@@ -349,13 +349,13 @@ messages:
   cure: 'If the claim has no events at all, no provisioner serves its StorageClass: install that driver, or get its controller pods to run. Otherwise mend the error of the CSI provisioner in those events, such as a wrong parameter or Secret in the StorageClass, or storage that is full or does not answer.'
   look: ['StorageClass/{storageclass} provisioner']
   seen: 'running PreBind plugin "VolumeBinding": binding volumes: timed out waiting for the condition'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
 - id: kubernetes-same-name-readwriteoncepod-access-mode
   says: 'with the same name and ReadWriteOncePod access mode'
   means: another pod already uses the claim, which allows one pod only
   cure: Delete the other pod, or use ReadWriteOnce if pods on the same node may share it.
   seen: '0/3 nodes are available: 1 node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go
 - id: kubernetes-taint-critical-addons-only
   says: 'taint {...}CriticalAddonsOnly'
   lasts: true
@@ -367,7 +367,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'for CSI_PLUGIN_TOLERATIONS, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'for nodePlugin.tolerations, from Rook 1.20'}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {CriticalAddonsOnly: true}.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-ebs-csi-aws-agent-not-ready
   says: 'taint {...}ebs.csi.aws.com/agent-not-ready'
   means: 'the EBS driver has not started on these nodes yet'
@@ -401,7 +401,7 @@ messages:
   means: 'the virtual machines of these nodes are switched off in the cloud'
   cure: 'Start the machines again, or delete the Nodes if they are gone for good. Before that move monitors and OSDs that live there.'
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.cloudprovider.kubernetes.io/shutdown: }.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-cloudprovider-kubernetes-uninitialized
   says: 'taint {...}node.cloudprovider.kubernetes.io/uninitialized'
   means: no cloud controller has made this node ready for use
@@ -409,7 +409,7 @@ messages:
   run:
   - {changes: 'kubectl taint node {node} node.cloudprovider.kubernetes.io/uninitialized-', if: 'without a cloud, after the flag is gone from the kubelet'}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.cloudprovider.kubernetes.io/uninitialized: true}.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-disk-pressure
   says: 'taint {...}node.kubernetes.io/disk-pressure'
   means: the disk of the node with images and logs is nearly full
@@ -419,27 +419,27 @@ messages:
   - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
   - {reads: 'df -h /var/lib/kubelet; df -i /var/lib/kubelet', on: '{node}'}
   seen: '0/1 nodes are available: 1 node(s) had untolerated taint {node.kubernetes.io/disk-pressure: }.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-memory-pressure
   says: 'taint {...}node.kubernetes.io/memory-pressure'
   means: 'the nodes that could take this pod are short of memory'
   cure: 'Stop or limit what takes the memory of the node, or add memory. The taint goes some minutes later.'
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/memory-pressure: }.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-network-unavailable
   says: 'taint {...}node.kubernetes.io/network-unavailable'
   means: 'the pod network of these nodes is not set up yet'
   cure: 'Bring the pods of the network plugin on these nodes to Running. On a cloud whose routes are made by its controller, look at the cloud-controller-manager.'
   look: ['Node status.conditions.*.reason']
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/network-unavailable: }.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-not-ready
   says: 'taint {...}node.kubernetes.io/not-ready'
   means: the nodes that could take this pod are not Ready
   cure: 'Bring the node back first: look at its kubelet, its container runtime and its network plugin. The taint goes by itself.'
   look: ['Node status.conditions.*.reason']
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/not-ready: }.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-out-service
   says: 'taint {...}node.kubernetes.io/out-of-service'
   means: 'somebody marked these nodes as out of service, so that their volumes could move'
@@ -447,7 +447,7 @@ messages:
   run:
   - {changes: 'kubectl taint node {node} node.kubernetes.io/out-of-service-', if: 'only when the node was rebooted and is Ready'}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/out-of-service: nodeshutdown}.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-pid-pressure
   says: 'taint {...}node.kubernetes.io/pid-pressure'
   means: 'the nodes that could take this pod are near their limit of processes'
@@ -455,7 +455,7 @@ messages:
   run:
   - {reads: 'ps -eo nlwp,pid,comm --sort=-nlwp | head', on: '{node}'}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/pid-pressure: }.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-unreachable
   says: 'taint {...}node.kubernetes.io/unreachable'
   means: the nodes that could take this pod do not answer the control plane
@@ -464,7 +464,7 @@ messages:
   - {disrupts: 'kubectl taint node <lost node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'if the node is lost for good and powered off, to free its volumes'}
   - {disrupts: 'kubectl delete node <lost node>', if: 'when they have moved'}
   seen: '0/3 nodes are available: 1 node(s) had untolerated taint {node.kubernetes.io/unreachable: }.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-unschedulable
   says:
   - 'taint {...}node.kubernetes.io/unschedulable'
@@ -477,8 +477,8 @@ messages:
   - '0/3 nodes are available: 1 node(s) had untolerated taint {node.kubernetes.io/unschedulable: }.'
   - '0/3 nodes are available: 1 node(s) were unschedulable.'
   source:
-  - https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
-  - https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/nodeunschedulable/node_unschedulable.go
+  - https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  - https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodeunschedulable/node_unschedulable.go
 - id: kubernetes-taint-node-role-kubernetes-control-plane
   says: 'taint {...}node-role.kubernetes.io/control-plane'
   lasts: true
@@ -490,7 +490,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'and for the CSI pods, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20'}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node-role.kubernetes.io/control-plane: }. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-role-kubernetes-etcd
   says: 'taint {...}node-role.kubernetes.io/etcd'
   lasts: true
@@ -500,7 +500,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'only if pods there use Ceph volumes, for CSI_PLUGIN_TOLERATIONS up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20, for nodePlugin.tolerations'}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node-role.kubernetes.io/etcd: true}.'
-  source: https://github.com/rook/rook/blob/master/deploy/examples/operator.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/operator.yaml
 - id: kubernetes-taint-tobedeleted-bycluster-autoscaler
   says: 'taint {...}ToBeDeletedByClusterAutoscaler'
   means: 'the cluster autoscaler is about to remove these nodes'
@@ -519,7 +519,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to add the toleration to spec.placement'}
   - {changes: 'kubectl taint node {node} <key>-', if: 'if the taint is a leftover'}
   seen: '0/3 nodes are available: 3 node(s) had taints that the pod didn''t tolerate.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-too-many-pods
   says: 'Too many pods'
   means: the node has reached its maximum number of pods (110 by default)
@@ -528,7 +528,7 @@ messages:
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after raising maxPods in the configuration of the kubelet'}
   seen: '0/1 nodes are available: 1 Too many pods.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/noderesources/fit.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/noderesources/fit.go
 - id: kubernetes-unrecognized-feature-gate
   says: 'unrecognized feature gate: {gate}'
   in: [kube-apiserver, kube-controller-manager, kube-scheduler]
@@ -546,7 +546,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to add the toleration to spec.placement'}
   - {changes: 'kubectl taint node {node} <key>-', if: 'if the taint is a leftover'}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {dedicated: database}.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-untolerated-taint-in-csi
   says: 'had untolerated taint'
   in: [csi-, rook-ceph.rbd.csi, rook-ceph.cephfs.csi, rook-ceph.nfs.csi]
@@ -559,7 +559,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to add the toleration, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20'}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {dedicated: storage}.'
-  source: https://github.com/ceph/ceph-csi-operator/blob/main/api/v1/driver_types.go
+  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: kubernetes-volume-node-affinity-conflict
   says: 'had volume node affinity conflict'
   means: the volume of this pod lies on a node or in a zone where the pod cannot run
@@ -568,11 +568,11 @@ messages:
   run:
   - {changes: 'kubectl uncordon <node of the volume>', if: 'if the node of the volume is cordoned and its maintenance is over'}
   seen: '0/3 nodes are available: 3 node(s) had volume node affinity conflict.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/binder.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/binder.go
 - id: kubernetes-waiting-ephemeral-volume-controller-create
   says: 'waiting for ephemeral volume controller to create the persistentvolumeclaim "{claim}"'
   weak: true
   means: 'this pod gets a volume of its own each time it is made, and its claim {claim} does not exist yet'
   cure: 'That takes a moment. If it stays, the kube-controller-manager may not create the claim: look for a ResourceQuota of the namespace, and for an older claim of this name.'
   seen: '0/3 nodes are available: waiting for ephemeral volume controller to create the persistentvolumeclaim "app-0-scratch".'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go

@@ -9,7 +9,7 @@ messages:
   - {reads: 'kubectl diff --server-side --force-conflicts -f <file>', if: 'to see the value that would go'}
   - {changes: 'kubectl apply --server-side --force-conflicts -f <file>', if: 'if the manifest shall win'}
   seen: 'error: Apply failed with 1 conflict: conflict with "helm" using apps/v1: .spec.template.spec.containers[name="rook-ceph-operator"].image'
-  source: https://github.com/kubernetes/apimachinery/blob/master/pkg/util/managedfields/internal/conflict.go
+  source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/util/managedfields/internal/conflict.go
 - id: kubernetes-body-must-type
   says: '{field} in body must be of type {type}: "{given}"'
   weak: true
@@ -32,7 +32,7 @@ messages:
   means: 'a field of this {kind} has a value of the wrong type, so the API server cannot read it'
   cure: 'In a Secret the values below data must be base64 without a line break; write plain text below stringData. Elsewhere put numbers and true or false in quotation marks where text is expected.'
   seen: 'Secret in version "v1" cannot be handled as a Secret: illegal base64 data at input byte 4'
-  source: https://github.com/kubernetes/apiserver/blob/master/pkg/endpoints/handlers/rest.go
+  source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/endpoints/handlers/rest.go
 - id: kubernetes-create-typed-patch-object-field-not-declared
   says: 'failed to create typed patch object {...}field not declared in schema'
   lasts: true
@@ -41,7 +41,7 @@ messages:
   run:
   - {changes: 'kubectl apply --server-side --force-conflicts -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'for a field of Rook that is spelt right, without Helm'}
   seen: 'failed to create typed patch object (rook-ceph/rook-ceph; ceph.rook.io/v1, Kind=CephCluster): .spec.storage.storeType: field not declared in schema'
-  source: https://github.com/kubernetes/apimachinery/blob/master/pkg/util/managedfields/internal/structuredmerge.go
+  source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/util/managedfields/internal/structuredmerge.go
 - id: kubernetes-customresourcedefinitions-apiextensions-already
   says: 'customresourcedefinitions.apiextensions.k8s.io "{crd}" already exists'
   means: 'the definition {crd} is in the cluster already, and "kubectl create" only makes new objects'
@@ -49,7 +49,7 @@ messages:
   run:
   - {changes: 'kubectl apply --server-side --force-conflicts -f <file>', if: 'with the file of the definitions'}
   seen: 'Error from server (AlreadyExists): error when creating "crds.yaml": customresourcedefinitions.apiextensions.k8s.io "cephclusters.ceph.rook.io" already exists'
-  source: https://github.com/kubernetes/apimachinery/blob/master/pkg/api/errors/errors.go
+  source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/api/errors/errors.go
 - id: kubernetes-duplicate-value
   says: '{field}: Duplicate value:'
   weak: true
@@ -57,20 +57,20 @@ messages:
   means: 'two entries at {field} have the same name or number, where each must have its own'
   cure: 'Remove or rename one of them. With Helm it often comes of a volume, port or device that the chart adds already and the values add again.'
   seen: 'Deployment.apps "app" is invalid: spec.template.spec.containers[0].ports[1].name: Duplicate value: "http"'
-  source: https://github.com/kubernetes/apimachinery/blob/master/pkg/util/validation/field/errors.go
+  source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/util/validation/field/errors.go
 - id: kubernetes-field-immutable
   says: 'field is immutable'
   means: a field was changed that can be set only when the object is made
   cure: Put the old value back. If the change is needed, save the object, delete it and recreate it; never do that with a CephCluster, a pool or a claim that holds data.
   seen: 'Deployment.apps "rook-ceph-operator" is invalid: spec.selector: Invalid value: field is immutable'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go
 - id: kubernetes-invalid-value-must-no-more
   says: 'Invalid value: "{name}": must be no more than {number} {unit}'
   weak: true
   means: 'the name "{name}" is longer than the {number} characters that Kubernetes allows there'
   cure: 'Shorten the name that it begins with, in the resource or the entry of the spec that you wrote: operators add words of their own to it. Where objects with data have the name already, make a new one beside them.'
   seen: 'Service "a-store-with-a-name" is invalid: metadata.name: Invalid value: "rook-ceph-rgw-a-store-with-a-name": must be no more than 63 bytes'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apimachinery/pkg/api/validate/content/errors.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apimachinery/pkg/api/validate/content/errors.go
 - id: kubernetes-json-cannot-unmarshal-into-go-struct-field
   says: 'json: cannot unmarshal {given} into Go struct field EnvVar.{field} of type string'
   lasts: true
@@ -110,7 +110,7 @@ messages:
   run:
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'for a kind of ceph.rook.io, without Helm'}
   seen: 'no matches for kind "Widget" in version "example.com/v1"'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apimachinery/pkg/api/meta/errors.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apimachinery/pkg/api/meta/errors.go
 - id: kubernetes-required-value
   says: '{field}: Required value'
   weak: true
@@ -120,7 +120,7 @@ messages:
   run:
   - {changes: 'kubectl apply --server-side --force-conflicts -f <file>', if: 'if the CRDs are of another release than who writes the object'}
   seen: 'The CephObjectStore "my-store" is invalid: spec.gateway.instances: Required value'
-  source: https://github.com/kubernetes/apimachinery/blob/master/pkg/util/validation/field/errors.go
+  source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/util/validation/field/errors.go
 - id: kubernetes-server-does-not-resource-type
   says: 'the server doesn''t have a resource type "{resource}"'
   lasts: true
@@ -130,7 +130,7 @@ messages:
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'if it is the right cluster, and the CRDs of Rook were never there'}
   - {reads: 'kubectl config current-context'}
   seen: 'error: the server doesn''t have a resource type "cephcluster"'
-  source: https://github.com/kubernetes/kubectl/blob/master/pkg/cmd/util/helpers.go
+  source: https://github.com/kubernetes/kubectl/blob/v0.37.3/pkg/cmd/util/helpers.go
 - id: kubernetes-spec-preserveunknownfields-invalid-value-true
   says: 'spec.preserveUnknownFields: Invalid value: true: must be false'
   lasts: true
@@ -158,7 +158,7 @@ messages:
   run:
   - {changes: 'kubectl apply --server-side --force-conflicts -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'if the documentation of your Rook names the value, without Helm'}
   seen: 'The CephFilesystem "myfs" is invalid: spec.dataPools[0].compressionMode: Unsupported value: "on": supported values: "none", "passive", "aggressive", "force", ""'
-  source: https://github.com/kubernetes/apimachinery/blob/master/pkg/util/validation/field/errors.go
+  source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/util/validation/field/errors.go
 - id: kubernetes-validating-existing-crs-against-new-crd-schema
   says: 'error validating existing CRs against new CRD''s schema for "{crd}"'
   lasts: true

@@ -8,7 +8,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} scale {workload} --replicas=0', if: 'when the storage is healthy'}
   - {changes: 'kubectl -n {object_ns} scale {workload} --replicas=<former number>', if: 'when its VolumeAttachment is gone'}
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : applyFSGroup failed for vol 0001-0009-rook-ceph-1: lstat /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount/data: input/output error'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/csi_mounter.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_mounter.go
 - id: kubernetes-applyfsgroup-failed-vol-permission-denied
   says: 'applyFSGroup failed for vol {volume}{...}permission denied'
   lasts: true
@@ -18,7 +18,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroup":null}}}}}''', if: 'for a workload of your own that does without fsGroup'}
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : applyFSGroup failed for vol 192.168.0.10#mnt/ssd_pool#pvc-1##: open /var/lib/kubelet/pods/1/mount/pgdata: permission denied'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/csi_mounter.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_mounter.go
 - id: kubernetes-attach-disk-while-being-detached
   says: 'AttachDiskWhileBeingDetached'
   means: 'Azure is still detaching the disk from its former machine, or that detach has failed'
@@ -33,7 +33,7 @@ messages:
   means: 'the pod hands its mounts on to the node, as the node plugins of CSI drivers must, but is not privileged'
   cure: 'Look for a policy that takes privileged: true from pods (a mutating webhook of Kyverno, Gatekeeper or the like), and exclude the namespaces of Rook and CSI from it. For a pod of your own set privileged: true, or mountPropagation: HostToContainer if it only reads.'
   seen: 'Error creating: Pod "csi-rbdplugin-x2x4z" is invalid: spec.containers[0].volumeMounts[1].mountPropagation: Forbidden: Bidirectional mount propagation is available only to privileged containers'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-cannot-find-volume-mount-into-container
   says: 'cannot find volume "{volume}" to mount into container "{container}"'
   weak: true
@@ -44,7 +44,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'unless the pod ends anyway'}
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if the new one says the same'}
   seen: 'Error: cannot find volume "data" to mount into container "app"'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet_pods.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_pods.go
 - id: kubernetes-cannot-get-resource-volumeattachments-no-relationship
   says: 'cannot get resource "volumeattachments" {...}no relationship found between node ''{name}'' and this object'
   releases: 'kubernetes <1.28.3'
@@ -62,7 +62,7 @@ messages:
   means: 'something adds allowPrivilegeEscalation: false to a container that needs the right to mount (SYS_ADMIN), mostly a mutating policy of the cluster'
   cure: 'Exclude the namespaces of Rook and of the CSI drivers from that policy (Kyverno, Gatekeeper or the like).'
   seen: 'Error creating: Pod "csi-cephfsplugin-x2x4z" is invalid: spec.containers[0].securityContext: Invalid value: core.SecurityContext{}: cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-controllerpublish-not-permitted-node-due-backoff
   says: 'ControllerPublish not permitted on node "{instance}" due to backoff condition'
   weak: true
@@ -85,19 +85,19 @@ messages:
   means: 'the kubelet cannot create the directory that subPath of {mount} names: the volume is read-only or full, or its server does not let root write'
   cure: 'Create the directory in the volume yourself, with the owner that the program needs. Or let the kubelet write: mount the claim writable, free space or raise its quota, and export NFS without root_squash (squash: none in a CephNFS export).'
   seen: 'Error: failed to create subPath directory for volumeMount "data" of container "db"'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet_pods.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_pods.go
 - id: kubernetes-failed-prepare-subpath-volumemount
   says: 'failed to prepare subPath for volumeMount "{mount}"'
   means: 'the subPath of mount {mount} cannot be made or opened in the volume'
   cure: Look whether the volume is mounted read-only or damaged, and whether a link of this name is in the way.
   seen: 'Error: failed to prepare subPath for volumeMount "data" of container "app"'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet_pods.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_pods.go
 - id: kubernetes-fsck-found-errors-device-but-could-not-correct
   says: '''fsck'' found errors on device {device} but could not correct them'
   means: the file system on the volume is damaged and needs a repair by hand
   cure: Stop the application. Take a snapshot of the volume first, then run fsck (or xfs_repair) on the device from a pod that maps it; a repair can drop files. Never format it.
   seen: '''fsck'' found errors on device /dev/rbd0 but could not correct them: fsck from util-linux 2.37.4'
-  source: https://github.com/kubernetes/mount-utils/blob/master/mount_linux.go
+  source: https://github.com/kubernetes/mount-utils/blob/v0.37.3/mount_linux.go
 - id: kubernetes-get-volume-attachment-volumeattachments-storage-not-found
   says: 'has GET error for volume attachment {attachment}: volumeattachments.storage.k8s.io "{again}" not found'
   means: 'Kubernetes takes the volume for attached to this node, but the VolumeAttachment is gone, as after the node was restarted'
@@ -130,7 +130,7 @@ messages:
   cure: 'Keep volumeDevices if its claim has volumeMode: Block, else keep volumeMounts.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeMode']
   seen: 'Pod "app" is invalid: spec.containers[0].volumeMounts[0].name: Invalid value: "data": must not already exist in volumeDevices'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-newmounter-initialization-volume-path-does-not-exist
   says: 'NewMounter initialization failed for volume "{volume}" : path "{path}" does not exist'
   lasts: true
@@ -158,7 +158,7 @@ messages:
   means: 'a size or amount is written in a way that Kubernetes cannot read'
   cure: 'Write a number and directly behind it one of the units k, M, G, T or Ki, Mi, Gi, Ti: 10Gi, not "10 GB" or "10gb". In objects of Rook look at resources, storage requests and quotas.'
   seen: 'CephCluster in version "v1" cannot be handled as a CephCluster: quantities must match the regular expression ''^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'''
-  source: https://github.com/kubernetes/apimachinery/blob/master/pkg/api/resource/quantity.go
+  source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/api/resource/quantity.go
 - id: kubernetes-references-non-existent-config-key
   says: 'references non-existent config key: {key}'
   means: the ConfigMap that the pod mounts has no key of this name
@@ -167,7 +167,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook writes the ConfigMap'}
   - {changes: 'kubectl -n {object_ns} edit configmap <name>', if: 'else, to add the key'}
   seen: 'MountVolume.SetUp failed for volume "config" : configmap references non-existent config key: config.json'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/configmap/configmap.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/configmap/configmap.go
 - id: kubernetes-references-non-existent-secret-key
   says: 'references non-existent secret key: {key}'
   means: the secret that the pod mounts has no key of this name
@@ -176,7 +176,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook writes the Secret'}
   - {changes: 'kubectl -n {object_ns} edit secret <name>', if: 'else, to add the key'}
   seen: 'MountVolume.SetUp failed for volume "keyring" : references non-existent secret key: keyring'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/secret/secret.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/secret/secret.go
 - id: kubernetes-remounting-filesystem-read-only
   says: 'Remounting filesystem read-only'
   lasts: true
@@ -220,14 +220,14 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment csi-rbdplugin-provisioner', if: 'without it, for RBD'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment csi-cephfsplugin-provisioner', if: 'without it, for CephFS'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : timed out waiting for external-attacher of rook-ceph.rbd.csi.ceph.com CSI driver to attach volume 0001-0009-rook-ceph-1'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/csi_attacher.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_attacher.go
 - id: kubernetes-unable-attach-mount-volumes-unmounted
   says: 'Unable to attach or mount volumes: unmounted volumes='
   weak: true
   means: a volume of the pod is not mounted in time; another event of the pod or its claim says why
   cure: Look at the other events of the pod (FailedMount, FailedAttachVolume) and at the CSI node plugin on its node.
   seen: 'Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[data]: timed out waiting for the condition'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/volumemanager/volume_manager.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/volumemanager/volume_manager.go
 - id: kubernetes-user-system-node-cannot-create-resource
   says: 'User "system:node:{name}" cannot create resource "volumeattachments"'
   lasts: true
@@ -245,18 +245,18 @@ messages:
   run:
   - {changes: 'kubectl patch volumeattachment <name> --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'only if the driver is gone for good and the node no longer uses the volume'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : volume attachment is being deleted'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/csi_attacher.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_attacher.go
 - id: kubernetes-volume-not-attached-according-node-status
   says: 'Volume not attached according to node status'
   weak: true
   means: 'the control plane has not written into the status of the node yet that the volume is attached'
   cure: 'That takes some seconds. If it stays, look at the VolumeAttachment of the volume: without one, the kube-controller-manager is stuck; with an error in it, the CSI driver says there what is wrong.'
   seen: 'Volume not attached according to node status for volume "pvc-1" (UniqueName: "kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com^0001-0009-rook-ceph-1") pod "app-0" (UID: "1")'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/util/operationexecutor/operation_generator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/operationexecutor/operation_generator.go
 - id: kubernetes-volumemode-block-but-specified-volumemounts
   says: 'has volumeMode Block, but is specified in volumeMounts'
   lasts: true
   means: 'the claim is a raw block device, and the pod wants to mount it as a file system'
   cure: 'Use volumeDevices with devicePath in the container instead of volumeMounts, or make a new claim with volumeMode: Filesystem.'
   seen: 'Unable to attach or mount volumes: unmounted volumes=[data], failed to process volumes=[data]: volume data has volumeMode Block, but is specified in volumeMounts'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go

@@ -14,7 +14,7 @@ messages:
   means: 'the pod wants a raw device (volumeDevices) from a volume that is no claim, such as hostPath or emptyDir'
   cure: 'Give the pod a claim with volumeMode: Block for this device, or mount the other volume with volumeMounts.'
   seen: 'Pod "app" is invalid: spec.containers[0].volumeDevices[0].name: Invalid value: "data": can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-cannot-allocate-all-claims
   says: 'cannot allocate all claims'
   lasts: true
@@ -29,7 +29,7 @@ messages:
   cure: 'Make the claim again so that storageClassName, accessModes and volumeMode are those of the volume, and its size is not larger. For a volume without class write storageClassName: "".'
   look: ['PersistentVolume/{volume} spec.storageClassName', 'PersistentVolume/{volume} spec.accessModes']
   seen: 'Cannot bind to requested volume "data-old": storageClassName does not match'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/volume/persistentvolume/pv_controller.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/persistentvolume/pv_controller.go
 - id: kubernetes-cannot-get-resource-persistentvolumes-no-relationship
   says: 'cannot get resource "persistentvolumes" {...}no relationship found between node ''{name}'' and this object'
   lasts: true
@@ -55,7 +55,7 @@ messages:
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if it lasts longer than a minute'}
   seen: 'CSINode is not yet initialized'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/csi_plugin.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_plugin.go
 - id: kubernetes-detected-topology-value-collision
   says: 'detected topology value collision'
   means: the CSI driver reports another zone for the node than its label says
@@ -64,7 +64,7 @@ messages:
   - {changes: 'kubectl label node {node} --overwrite <label>=<zone>', if: 'to give the node the value that the driver reports'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if the label was changed on purpose'}
   seen: 'detected topology value collision: driver reported "topology.rook-ceph.rbd.csi.ceph.com/zone":"a" but existing label is "topology.rook-ceph.rbd.csi.ceph.com/zone":"b"'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/csi/nodeinfomanager/nodeinfomanager.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/nodeinfomanager/nodeinfomanager.go
 - id: kubernetes-device-still-referenced-other-pods
   says: 'the device "{device}" is still referenced from other Pods'
   means: 'another pod on this node still holds the same raw block volume, so the node keeps it mapped'
@@ -72,7 +72,7 @@ messages:
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if no pod holds the volume any more'}
   seen: 'UnmapDevice.GetDeviceBindMountRefs check failed for volume "pvc-1": the device "/var/lib/kubelet/plugins/kubernetes.io/csi/volumeDevices/pvc-1/dev" is still referenced from other Pods [/var/lib/kubelet/plugins/kubernetes.io/csi/volumeDevices/pvc-1/dev/8d6f]'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/util/operationexecutor/operation_generator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/operationexecutor/operation_generator.go
 - id: kubernetes-device-use-when-no-longer-expected
   says: 'the device is in use when it was no longer expected to be in use'
   lasts: true
@@ -82,7 +82,7 @@ messages:
   - {disrupts: 'vgchange -an <group>', on: '{node}', if: 'only for a volume group that lies on this volume'}
   - {reads: 'lsblk', on: '{node}'}
   seen: 'UnmountDevice failed for volume "pvc-1" (UniqueName: "kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com^0001-0009-rook-ceph-1") on node "worker-1" : the device is in use when it was no longer expected to be in use'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/util/operationexecutor/operation_generator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/operationexecutor/operation_generator.go
 - id: kubernetes-error-occurs-during-waiting-container-killed
   says: 'an error occurs during waiting for container "{container}" to be killed'
   lasts: true
@@ -103,7 +103,7 @@ messages:
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   seen: 'Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], failed to process volumes=[data]: error processing PVC default/data: PVC is being deleted'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
 - id: kubernetes-fetch-pvc-api-server-persistentvolumeclaims-not-found
   says: 'failed to fetch PVC from API server: persistentvolumeclaims "{claim}" not found'
   lasts: true
@@ -113,7 +113,7 @@ messages:
   - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'if its volume is Released, to keep it for a new claim of this name'}
   - {changes: 'kubectl -n {object_ns} create -f <file>', if: 'with the manifest of the claim (for an old volume with its name in spec.volumeName)'}
   seen: 'error processing PVC default/data: failed to fetch PVC from API server: persistentvolumeclaims "data" not found'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
 - id: kubernetes-hostpath-type-check-failed-not-block-device
   says: 'hostPath type check failed: {path} is not a block device'
   means: 'the disk {path} is missing on this node'
@@ -122,13 +122,13 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the disk has another name now, to write its link by id into spec.storage'}
   - {reads: 'ls -l /dev/disk/by-id', on: '{node}'}
   seen: 'MountVolume.SetUp failed for volume "dev" : hostPath type check failed: /dev/sdb is not a block device'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/hostpath/host_path.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/hostpath/host_path.go
 - id: kubernetes-hostpath-type-check-failed-not-file
   says: 'hostPath type check failed: {path} is not a file'
   means: 'the host file {path} does not exist on this node'
   cure: Create the file on the node, or remove this volume from the settings of the pod.
   seen: 'MountVolume.SetUp failed for volume "host-file" : hostPath type check failed: /etc/example is not a file'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/hostpath/host_path.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/hostpath/host_path.go
 - id: kubernetes-least-1-access-mode-required
   says: 'at least 1 access mode is required'
   lasts: true
@@ -138,7 +138,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for monitors or OSDs, to set accessModes in the template of the claim'}
   seen: 'PersistentVolumeClaim "set1-data-0x2x4z" is invalid: spec.accessModes: Required value: at least 1 access mode is required'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-makeloopdevice-failed-path
   says: 'makeLoopDevice failed for path'
   lasts: true
@@ -148,14 +148,14 @@ messages:
   - {changes: 'modprobe loop', on: '{node}'}
   - {reads: 'losetup -a', on: '{node}'}
   seen: 'MapVolume.MapBlockVolume failed for volume "local-pv-1" : blkUtil.AttachFileDevice failed. globalMapPath:/var/lib/kubelet/plugins/2, podUID: 3: makeLoopDevice failed for path /var/lib/kubelet/plugins/2/3: losetup -f /var/lib/kubelet/plugins/2/3 failed: exit status 1'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/util/volumepathhandler/volume_path_handler_linux.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/volumepathhandler/volume_path_handler_linux.go
 - id: kubernetes-may-not-use-readwriteoncepod-other-access-modes
   says: 'may not use ReadWriteOncePod with other access modes'
   lasts: true
   means: 'the claim lists ReadWriteOncePod together with another access mode, and the two exclude each other'
   cure: 'Leave only ReadWriteOncePod if one pod at a time shall use the volume, else take it out.'
   seen: 'PersistentVolumeClaim "data" is invalid: spec.accessModes: Forbidden: may not use ReadWriteOncePod with other access modes'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-no-deletable-volume-plugin-matched
   says: 'no deletable volume plugin matched'
   lasts: true
@@ -164,7 +164,7 @@ messages:
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   seen: 'error getting deleter volume plugin for volume "local-pv-1": no deletable volume plugin matched'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/plugins.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/plugins.go
 - id: kubernetes-no-persistent-volumes-available-claim-no-storage
   says: 'no persistent volumes available for this claim and no storage class is set'
   lasts: true
@@ -173,7 +173,7 @@ messages:
   run:
   - {changes: 'kubectl annotate storageclass <class> --overwrite storageclass.kubernetes.io/is-default-class=true', if: 'for the class that shall be the default'}
   seen: 'no persistent volumes available for this claim and no storage class is set'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/volume/persistentvolume/pv_controller.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/persistentvolume/pv_controller.go
 - id: kubernetes-not-within-volume-path
   says: 'not within volume path "{path}"'
   lasts: true
@@ -183,13 +183,13 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for a workload of your own, to correct subPath'}
   seen: 'Error: failed to prepare subPath for volumeMount "data" of container "app": subpath "/etc" not within volume path "/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount"'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/util/subpath/subpath_linux.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/subpath/subpath_linux.go
 - id: kubernetes-only-bound-persistent-volume-claims-can-expanded
   says: 'Only bound persistent volume claims can be expanded'
   means: the claim has no volume yet, so it cannot grow
   cure: Delete the claim and create it with the size you want, or repair first what keeps it Pending.
   seen: 'persistentvolumeclaims "data-0" is forbidden: Only bound persistent volume claims can be expanded'
-  source: https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/admission/storage/persistentvolume/resize/admission.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/storage/persistentvolume/resize/admission.go
 - id: kubernetes-pvc-not-created-pod-not-owner
   says: 'PVC {claim} was not created for pod {pod} (pod is not owner)'
   lasts: true
@@ -218,7 +218,7 @@ messages:
   run:
   - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'for the volume that the claim names, before either is made again'}
   seen: 'Cannot bind PersistentVolume to requested PersistentVolumeClaim "data" due to incompatible volumeMode.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/volume/persistentvolume/pv_controller.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/persistentvolume/pv_controller.go
 - id: kubernetes-setting-volume-ownership-taking-longer-than-expected
   says: 'Setting volume ownership for {volume} is taking longer than expected'
   means: 'the kubelet changes the group of every file in the volume before the pod starts, which takes long with many files'
@@ -227,7 +227,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}''', if: 'when the change has ended, for a workload of your own (its pods restart)'}
   seen: 'Setting volume ownership for 1/volumes/kubernetes.io~csi/pvc-1/mount is taking longer than expected, consider using OnRootMismatch - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/volume_linux.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/volume_linux.go
 - id: kubernetes-storageclass-storage-not-found
   says: 'storageclass.storage.k8s.io "{sclass}" not found'
   lasts: true
@@ -246,7 +246,7 @@ messages:
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   seen: 'Two claims are bound to the same volume, this one is bound incorrectly'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/volume/persistentvolume/pv_controller.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/persistentvolume/pv_controller.go
 - id: kubernetes-volume-already-bound-different-claim
   says: 'volume "{volume}" already bound to a different claim'
   lasts: true
@@ -256,7 +256,7 @@ messages:
   run:
   - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'if no other claim uses the volume'}
   seen: 'volume "pvc-1" already bound to a different claim.'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/volume/persistentvolume/pv_controller.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/persistentvolume/pv_controller.go
 - id: kubernetes-volumemode-filesystem-but-specified-volumedevices
   says: 'has volumeMode Filesystem, but is specified in volumeDevices'
   lasts: true
@@ -266,7 +266,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for OSDs, to set volumeMode to Block in volumeClaimTemplates of the device set'}
   seen: 'Unable to attach or mount volumes: unmounted volumes=[set1-data-0], failed to process volumes=[set1-data-0]: volume set1-data-0 has volumeMode Filesystem, but is specified in volumeDevices'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
 - id: kubernetes-volumes-kubernetes-configmap-no-such-file-directory
   says: 'volumes/kubernetes.io~configmap/{volume}: no such file or directory'
   restart_cures: true

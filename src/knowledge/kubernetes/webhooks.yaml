@@ -4,7 +4,7 @@ messages:
   means: 'the policy of webhook {webhook} forbids this object; the words after it say why'
   cure: Exclude the namespaces of Rook and CSI from this policy (Kyverno, Gatekeeper and others), or change the field that it names at the source.
   seen: 'admission webhook "validate.kyverno.svc-fail" denied the request …'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/errors/statuserror.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/errors/statuserror.go
 - id: kubernetes-admission-webhook-validation-gatekeeper-sh-denied
   says: 'admission webhook "validation.gatekeeper.sh" denied the request: [{constraint}]'
   lasts: true
@@ -38,7 +38,7 @@ messages:
   - {reads: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml'}
   - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good'}
   seen: 'Internal error occurred: failed calling webhook "validate.example.com": failed to call webhook: the server could not find the requested resource'
-  source: https://github.com/kubernetes/apiserver/blob/master/pkg/admission/plugin/webhook/validating/dispatcher.go
+  source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/admission/plugin/webhook/validating/dispatcher.go
 - id: kubernetes-calling-webhook-x509-certificate-signed-unknown
   says: 'failed calling webhook "{webhook}"{...}x509: certificate signed by unknown authority'
   lasts: true
@@ -75,7 +75,7 @@ messages:
   - {reads: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml'}
   - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good'}
   seen: 'Internal error occurred: failed calling webhook "validate.example.com": failed to call webhook: Post "https://webhook.example.svc:443/validate": …'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apiserver/pkg/util/webhook/error.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/util/webhook/error.go
 - id: kubernetes-failed-calling-webhook-connect-connection-refused
   says: 'failed calling webhook "{webhook}"{...}connect: connection refused'
   means: 'the program behind webhook {webhook} does not run or has just started, so the API server refuses what it should check'
@@ -83,7 +83,7 @@ messages:
   run:
   - {changes: 'kubectl edit <validatingwebhookconfiguration or mutatingwebhookconfiguration> <name>', if: 'only as an emergency exit, to set failurePolicy of {webhook} to Ignore'}
   seen: 'Internal error occurred: failed calling webhook "validate.kyverno.svc-fail": failed to call webhook: Post "https://kyverno-svc.kyverno.svc:443/validate/fail?timeout=10s": dial tcp 10.96.4.5:443: connect: connection refused'
-  source: https://github.com/kubernetes/apiserver/blob/master/pkg/admission/plugin/webhook/validating/dispatcher.go
+  source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/admission/plugin/webhook/validating/dispatcher.go
 - id: kubernetes-failed-calling-webhook-connect-no-route-host
   says: 'failed calling webhook "{webhook}"{...}connect: no route to host'
   means: 'the API server does not reach the pod behind webhook {webhook}: a firewall or the pod network stops it'
@@ -91,7 +91,7 @@ messages:
   run:
   - {changes: 'kubectl edit <validatingwebhookconfiguration or mutatingwebhookconfiguration> <name>', if: 'only as an emergency exit, to set failurePolicy of {webhook} to Ignore'}
   seen: 'Internal error occurred: failed calling webhook "webhook.cert-manager.io": failed to call webhook: Post "https://cert-manager-webhook.cert-manager.svc:443/validate?timeout=30s": dial tcp 10.96.4.5:443: connect: no route to host'
-  source: https://github.com/kubernetes/apiserver/blob/master/pkg/admission/plugin/webhook/validating/dispatcher.go
+  source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/admission/plugin/webhook/validating/dispatcher.go
 - id: kubernetes-failed-calling-webhook-context-deadline-exceeded
   says: 'failed calling webhook "{webhook}"{...}context deadline exceeded'
   lasts: true
@@ -115,7 +115,7 @@ messages:
   - {reads: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml'}
   - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good'}
   seen: 'Internal error occurred: failed calling webhook "validate.kyverno.svc-fail": failed to call webhook: Post "https://kyverno-svc.kyverno.svc:443/validate/fail?timeout=10s": no endpoints available for service "kyverno-svc"'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apiserver/pkg/util/proxy/proxy.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/util/proxy/proxy.go
 - id: kubernetes-failed-calling-webhook-service-not-found
   says: 'failed calling webhook "{webhook}"{...}service "{service}" not found'
   lasts: true
@@ -125,7 +125,7 @@ messages:
   - {reads: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml'}
   - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good'}
   seen: 'Internal error occurred: failed calling webhook "validate.example.com": failed to call webhook: Post "https://webhook.example.svc:443/validate?timeout=10s": service "webhook" not found'
-  source: https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/apiserver/pkg/util/webhook/error.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/util/webhook/error.go
 - id: kubernetes-failed-calling-webhook-x509-certificate-expired
   says: 'failed calling webhook "{webhook}"{...}x509: certificate has expired'
   overrides: [kubernetes-x509-certificate-expired-not-yet-valid]
@@ -161,4 +161,4 @@ messages:
   cure: 'Look at the disk and load of etcd, and for webhooks that do not answer. Programs that list very many objects at once also cause it.'
   look: ['Pods kube-system component=etcd', 'Pods kube-system component=kube-apiserver']
   seen: 'the server was unable to return a response in the time allotted, but may still be processing the request'
-  source: https://github.com/kubernetes/apimachinery/blob/master/pkg/api/errors/errors.go
+  source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/api/errors/errors.go

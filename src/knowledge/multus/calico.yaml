@@ -8,7 +8,7 @@ messages:
   - {reads: 'calicoctl ipam check', if: 'if one has it, after the newer pod is deleted'}
   - {reads: 'ip route | grep cali', on: '{node}'}
   seen: 'plugin type="calico" failed (add): error adding host side routes for interface: cali0a1b2c3d, error: route (Ifindex: 51, Dst: 10.244.3.17/32, Scope: link) already exists for an interface other than ''cali0a1b2c3d'': route (Ifindex: 12, Dst: 10.244.3.17/32, Scope: link, Iface: cali9f8e7d6c)'
-  source: https://github.com/projectcalico/calico/blob/master/cni-plugin/pkg/dataplane/linux/dataplane_linux.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/pkg/dataplane/linux/dataplane_linux.go
 - id: multus-auto-detect-host-mtu-no-interfaces-matched
   says: 'Failed to auto-detect host MTU - no interfaces matched the MTU interface pattern'
   in: [calico, canal]
@@ -22,7 +22,7 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap calico-config', if: 'or, to set veth_mtu without it'}
   - {reads: 'ip link', on: '{node}'}
   seen: 'Failed to auto-detect host MTU - no interfaces matched the MTU interface pattern. To use auto-MTU, set mtuIfacePattern to match your host''s interfaces'
-  source: https://github.com/projectcalico/calico/blob/master/felix/dataplane/linux/int_dataplane.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/felix/dataplane/linux/int_dataplane.go
 - id: multus-bgp-not-established
   says: 'BGP not established with'
   in: [calico-node, calico, canal, Unhealthy]
@@ -45,7 +45,7 @@ messages:
   - {changes: 'kubectl cordon {node}', if: 'to keep new pods off the node'}
   - {changes: 'kubectl patch installations.operator.tigera.io default --type merge -p ''{"spec":{"calicoNetwork":{"linuxDataplane":"Iptables"}}}''', if: 'or, once kube-proxy runs again (restarts every calico-node pod)'}
   seen: '[ERROR][62] felix/daemon.go 376: BPF dataplane mode enabled but not supported by the kernel.  Disabling BPF mode. error=kernel is too old (have: 4.15.0 but want at least: 5.3.0)'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/felix/daemon/daemon.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/felix/daemon/daemon.go
 - id: multus-calico-currently-not-ready-process-requests
   says: 'Calico is currently not ready to process requests'
   means: an upgrade or migration of Calico locked its data and has not unlocked it
@@ -53,7 +53,7 @@ messages:
   run:
   - {changes: 'calicoctl datastore migrate unlock', if: 'only if no upgrade or migration runs any more'}
   seen: 'plugin type="calico" failed (add): Calico is currently not ready to process requests'
-  source: https://github.com/projectcalico/calico/blob/master/cni-plugin/pkg/plugin/plugin.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/pkg/plugin/plugin.go
 - id: multus-calico-node-already-using-ipv4-address
   says: "Calico node '{other}' is already using the IPv4 address {address}."
   means: 'two nodes claim {address}: Calico detected a shared address (a virtual IP or bridge), or node {other} was renamed'
@@ -64,7 +64,7 @@ messages:
   - {changes: 'kubectl edit installations.operator.tigera.io default', if: 'otherwise, with the Tigera operator, to set nodeAddressAutodetectionV4'}
   - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP_AUTODETECTION_METHOD=kubernetes-internal-ip', if: 'or without it (restarts every calico-node pod)'}
   seen: "Calico node 'worker-1' is already using the IPv4 address 10.0.0.5."
-  source: https://github.com/projectcalico/calico/blob/master/node/pkg/lifecycle/startup/startup.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-calico-node-already-using-ipv6-address
   says: 'Calico node ''{other}'' is already using the IPv6 address {address}.'
   means: 'two nodes claim {address}: Calico detected a shared address (a virtual IP or bridge), or node {other} was renamed'
@@ -75,7 +75,7 @@ messages:
   - {changes: 'kubectl edit installations.operator.tigera.io default', if: 'otherwise, with the Tigera operator, to set nodeAddressAutodetectionV6'}
   - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP6_AUTODETECTION_METHOD=kubernetes-internal-ip', if: 'or without it (restarts every calico-node pod)'}
   seen: 'Calico node ''node-b'' is already using the IPv6 address fd00::5.'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/node/pkg/lifecycle/startup/startup.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-cannot-allocate-new-block-due-per-host
   says: 'cannot allocate new block due to per host block limit'
   means: this node has as many Calico address blocks as maxBlocksPerHost allows (20 where it is not set), and all are full
@@ -85,7 +85,7 @@ messages:
   - {changes: 'kubectl edit ipamconfigs.crd.projectcalico.org default', if: 'if the blocks are really full, to raise maxBlocksPerHost'}
   - {reads: 'calicoctl ipam check --show-problem-ips'}
   seen: 'failed to request IPv4 addresses: cannot allocate new block due to per host block limit'
-  source: https://github.com/projectcalico/calico/blob/master/libcalico-go/lib/ipam/ipam.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/libcalico-go/lib/ipam/ipam.go
 - id: multus-check-calico-node-container-running-mounted-var
   says: 'check that the calico/node container is running and has mounted /var/lib/calico/'
   means: calico-node has not started on this node yet, or does not run there at all
@@ -94,7 +94,7 @@ messages:
   run:
   - {changes: 'rm /etc/cni/net.d/10-calico.conflist', on: '{node}', if: 'only if Calico was removed'}
   seen: 'plugin type="calico" failed (add): stat /var/lib/calico/nodename: no such file or directory: check that the calico/node container is running and has mounted /var/lib/calico/'
-  source: https://github.com/projectcalico/calico/blob/master/cni-plugin/pkg/plugin/plugin.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/pkg/plugin/plugin.go
 - id: multus-cni-config-not-valid-json
   says: 'CNI config is not valid JSON:'
   means: 'cni_network_config in ConfigMap calico-config, from which Calico makes the network configuration of each node, is no valid JSON'
@@ -103,7 +103,7 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap calico-config'}
   - {disrupts: 'kubectl delete pod -A -l k8s-app=calico-node --field-selector spec.nodeName={node}', if: 'then, for each node where it does not start'}
   seen: '[FATAL][1] cni-installer/install.go: CNI config is not valid JSON: invalid character ''}'' looking for beginning of object key string'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/cni-plugin/pkg/install/install.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/pkg/install/install.go
 - id: multus-configured-mtu-larger-than-detected-host-interface
   says: 'Configured MTU is larger than detected host interface MTU hostMTU={host} mtu={mtu}'
   lasts: true
@@ -126,7 +126,7 @@ messages:
   - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'for "forbidden", without a chart'}
   - {disrupts: 'kubectl delete pod -A -l k8s-app=calico-node --field-selector spec.nodeName={node}', if: 'for "Unauthorized"'}
   seen: '[WARNING][8] startup/startup.go: Connection to the datastore is unauthorized error=connection is unauthorized: nodes "foo" is forbidden'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/node/pkg/lifecycle/startup/startup.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-could-not-autodetect-ipv4-address
   says: "Couldn't autodetect an IPv4 address"
   means: Calico finds no interface that matches its rule for the address of the node
@@ -136,7 +136,7 @@ messages:
   - {changes: 'kubectl edit installations.operator.tigera.io default', if: 'with the Tigera operator, to set nodeAddressAutodetectionV4'}
   - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP_AUTODETECTION_METHOD=kubernetes-internal-ip', if: 'without it (restarts every calico-node pod)'}
   seen: "Couldn't autodetect an IPv4 address. If auto-detecting, choose a different autodetection method."
-  source: https://github.com/projectcalico/calico/blob/master/node/pkg/lifecycle/startup/startup.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-could-not-autodetect-ipv6-address
   says: 'Couldn''t autodetect an IPv6 address'
   means: 'Calico shall use IPv6 on this node and finds no interface with an IPv6 address that matches its rule'
@@ -148,7 +148,7 @@ messages:
   - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP6=none', if: 'or there, if the cluster has no IPv6'}
   - {reads: 'ip -6 -br addr', on: '{node}'}
   seen: '[WARNING][8] startup/startup.go: Couldn''t autodetect an IPv6 address. If auto-detecting, choose a different autodetection method.'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/node/pkg/lifecycle/startup/startup.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-could-not-find-requested-resource-crd-projectcalico
   says: 'could not find the requested resource ({verb} {kind}.crd.projectcalico.org)'
   lasts: true
@@ -208,7 +208,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node {name}=autodetect', if: 'as it restarts every calico-node pod, when you are ready'}
   seen: '[WARNING][8] startup/startup.go: Environment does not contain a valid IPv4 address: IP=eth0'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/node/pkg/lifecycle/startup/startup.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-error-getting-clusterinformation-connection
   says: 'error getting ClusterInformation: connection is unauthorized'
   means: the token that Calico uses on this node has expired, or another network plugin left its files there
@@ -227,7 +227,7 @@ messages:
   run:
   - {disrupts: 'kubectl delete pod -A -l k8s-app=calico-node --field-selector spec.nodeName={node}', if: 'for x509, node by node'}
   seen: 'plugin type="calico" failed (add): error getting ClusterInformation: Get "https://10.96.0.1:443/apis/crd.projectcalico.org/v1/clusterinformations/default": dial tcp 10.96.0.1:443: i/o timeout'
-  source: https://github.com/projectcalico/calico/blob/master/cni-plugin/pkg/plugin/plugin.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/pkg/plugin/plugin.go
 - id: multus-failed-connect-typha
   says: 'Failed to connect to Typha'
   means: calico-node on this node does not reach Typha, through which it gets its data
@@ -248,7 +248,7 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap calico-config', if: 'or, to set assign_ipv6 to false without it'}
   - {reads: 'cat /proc/cmdline', on: '{node}'}
   seen: 'plugin type="calico" failed (add): failed to get IPv6 addresses for host side of the veth pair'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/cni-plugin/pkg/dataplane/linux/dataplane_linux.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/pkg/dataplane/linux/dataplane_linux.go
 - id: multus-failed-program-iptables-giving-up-after-retries
   says: 'Failed to program iptables, giving up after retries'
   weak: true
@@ -259,7 +259,7 @@ messages:
   - {disrupts: 'systemctl reboot', on: '{node}', if: 'if the kernel was updated since the boot, when Ceph can spare the node and it is drained'}
   - {reads: 'uname -r; ls /lib/modules', on: '{node}'}
   seen: '[PANIC][62] felix/table.go 1112: Failed to program iptables, giving up after retries error=exit status 1 ipVersion=0x4 table="filter"'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/felix/iptables/table.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/felix/iptables/table.go
 - id: multus-failed-update-ip-sets-after-multiple-retries
   says: 'Failed to update IP sets after multiple retries'
   weak: true
@@ -270,7 +270,7 @@ messages:
   - {disrupts: 'systemctl reboot', on: '{node}', if: 'if the kernel was updated since the boot, when Ceph can spare the node and it is drained'}
   - {reads: 'uname -r; ls /lib/modules', on: '{node}'}
   seen: '[PANIC][62] felix/ipsets.go 448: Failed to update IP sets after multiple retries. family="inet"'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/felix/ipsets/ipsets.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/felix/ipsets/ipsets.go
 - id: multus-failed-write-cni-plugin-kubeconfig-file
   says: 'Failed to write CNI plugin kubeconfig file'
   means: 'calico-node may not write calico-kubeconfig into the CNI folder of this node, and the token that lies there expires after some hours'
@@ -279,7 +279,7 @@ messages:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if cni-net-dir is mounted readOnly, without the Tigera operator'}
   - {disrupts: 'kubectl delete pod -A -l k8s-app=calico-node --field-selector spec.nodeName={node}', if: 'once the folder can be written'}
   seen: '[ERROR][60] cni-config-monitor/token_watch.go: Failed to write CNI plugin kubeconfig file error=open /host/etc/cni/net.d/calico-kubeconfig: read-only file system'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/node/pkg/cni/token_watch.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/cni/token_watch.go
 - id: multus-felix-not-live
   says: 'Felix is not live'
   means: Felix, the part of calico-node that sets routes and rules, hangs or cannot start, so the kubelet restarts the pod
@@ -318,7 +318,7 @@ messages:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'without the Tigera operator'}
   - {reads: 'findmnt -T /opt/cni/bin', on: '{node}'}
   seen: 'cni-installer/<nil> <nil>: found no writeable directory, exiting'
-  source: https://github.com/projectcalico/calico/blob/master/cni-plugin/pkg/install/install.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/pkg/install/install.go
 - id: multus-given-pool-does-not-exist-not-enabled
   says: 'the given pool ({pool}) does not exist, or is not enabled'
   lasts: true
@@ -332,7 +332,7 @@ messages:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if that of the pod is wrong'}
   - {changes: 'kubectl patch ippools.crd.projectcalico.org <name of the pool> --type merge -p ''{"spec":{"disabled":false}}''', if: 'if the pool is only disabled and shall be used'}
   seen: 'plugin type="calico" failed (add): the given pool (10.50.0.0/16) does not exist, or is not enabled'
-  source: https://github.com/projectcalico/calico/blob/master/libcalico-go/lib/ipam/ipam.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/libcalico-go/lib/ipam/ipam.go
 - id: multus-hit-error-connecting-datastore-retry
   says: 'Hit error connecting to datastore - retry'
   means: calico-node cannot reach the Kubernetes API through its service address, mostly since kube-proxy does not work on this node
@@ -349,7 +349,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'without the Tigera operator'}
   seen: 'if any Felix-Typha TLS config parameters are specified, they _all_ must be - except that either TyphaCN or TyphaURISAN may be left unset'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/felix/config/config_params.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/felix/config/config_params.go
 - id: multus-invalid-blocksize-version
   says: 'Invalid blocksize {size} for version {version}'
   means: 'Calico shall hand its addresses to nodes in blocks of /{size}, and only /20 to /32 (IPv6: /116 to /128) are allowed'
@@ -357,7 +357,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node CALICO_IPV{version}POOL_BLOCK_SIZE-', if: 'to take the default (restarts every calico-node pod)'}
   seen: '[ERROR][8] startup/startup.go: Invalid blocksize 16 for version 4'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/node/pkg/lifecycle/startup/startup.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-invalid-characters-detected-given-network-name
   says: 'invalid characters detected in the given network name'
   lasts: true
@@ -367,7 +367,7 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap calico-config', if: 'if the name is in the configuration of Calico'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if it is in a definition that calls Calico'}
   seen: 'plugin type="calico" failed (add): invalid characters detected in the given network name. Only letters a-z, numbers 0-9, and symbols _.- are supported'
-  source: https://github.com/projectcalico/calico/blob/master/cni-plugin/internal/pkg/utils/utils.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/internal/pkg/utils/utils.go
 - id: multus-invalid-cidr-specified
   says: 'Invalid CIDR specified in {name} ''{range}'''
   in: ['calico-node', 'calico', 'canal', 'calico-system']
@@ -377,7 +377,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node {name}=<pod range>', if: 'with the pod range of the whole cluster (restarts every calico-node pod)'}
   seen: '[ERROR][8] startup/startup.go: Invalid CIDR specified in CALICO_IPV4POOL_CIDR ''10.244.0.0'''
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/node/pkg/lifecycle/startup/startup.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-invalid-configuration-no-default-pools-defined
   says: 'Invalid configuration with NO_DEFAULT_POOLS defined and CALICO_IPV4POOL_CIDR'
   means: 'calico-node is told to make no address pools (NO_DEFAULT_POOLS) and yet given the range of one, which exclude each other'
@@ -386,7 +386,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node CALICO_IPV4POOL_CIDR- CALICO_IPV6POOL_CIDR-', if: 'if you make the IPPools yourself (restarts every calico-node pod)'}
   - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node NO_DEFAULT_POOLS-', if: 'otherwise'}
   seen: '[ERROR][8] startup/startup.go: Invalid configuration with NO_DEFAULT_POOLS defined and CALICO_IPV4POOL_CIDR or CALICO_IPV6POOL_CIDR defined.'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/node/pkg/lifecycle/startup/startup.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-invalid-ip-autodetection-method
   says: 'Invalid IP autodetection method: {method}'
   means: 'the rule by which Calico finds the address of a node is {method}, which it does not know'
@@ -394,7 +394,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node IP_AUTODETECTION_METHOD=<rule>', if: 'with a rule that fits all nodes (restarts every calico-node pod)'}
   seen: '[ERROR][8] startup/autodetection_methods.go: Invalid IP autodetection method: eth0'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/node/pkg/lifecycle/startup/autodetection/autodetection_methods.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/autodetection/autodetection_methods.go
 - id: multus-invalid-node-selector-version
   says: 'Invalid node selector ''{...}'' for version'
   in: ['calico-node', 'calico', 'canal', 'calico-system']
@@ -403,7 +403,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'without the Tigera operator'}
   seen: '[ERROR][8] startup/startup.go: Invalid node selector ''zone=a'' for version 4: unexpected characters'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/node/pkg/lifecycle/startup/startup.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-kernel-userspace-incompatible-settype
   says: 'Kernel and userspace incompatible: settype'
   means: the program ipset in the image of the network (Calico, Kube-OVN, kube-router) is older than the kernel of this node
@@ -421,7 +421,7 @@ messages:
   - {changes: 'kubectl edit ipamconfigs.crd.projectcalico.org default', if: 'if the blocks are really full, to raise maxBlocksPerHost'}
   - {reads: 'calicoctl ipam check --show-problem-ips'}
   seen: 'Assigned 0 out of 1 requested IPv4 addresses; Need to allocate an IPAM block but could not - limit of 20 blocks reached for this node'
-  source: https://github.com/projectcalico/calico/blob/master/libcalico-go/lib/ipam/ipam.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/libcalico-go/lib/ipam/ipam.go
 - id: multus-markmask-does-not-cover-bits-used-unconditionally
   says: 'MarkMask doesn''t cover bits that are used (unconditionally) by eBPF mode'
   means: 'iptablesMarkMask in FelixConfiguration is too small for the eBPF mode of Calico, so calico-node ends at its start'
@@ -429,14 +429,14 @@ messages:
   run:
   - {changes: 'kubectl patch felixconfigurations.crd.projectcalico.org default --type merge -p ''{"spec":{"iptablesMarkMask":null,"nftablesMarkMask":null}}''', if: 'unless another program claims some of the default bits'}
   seen: '[PANIC][62] felix/driver.go 104: IptablesMarkMask/NftablesMarkMask doesn''t cover bits that are used (unconditionally) by eBPF mode. MarkMask=0xff00'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/felix/dataplane/driver.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/felix/dataplane/driver.go
 - id: multus-max-retries-hit-excessive-concurrent-ipam-requests
   says: 'Max retries hit - excessive concurrent IPAM requests'
   restart_cures: true
   means: 'so many pods ask Calico for an address at once that this request lost every time'
   cure: 'Wait: the kubelet tries again, and it ends when the rush is over. If it lasts, run "calicoctl ipam check", and use a smaller blockSize (/26) so that nodes do not share blocks.'
   seen: 'plugin type="calico" failed (add): Max retries hit - excessive concurrent IPAM requests'
-  source: https://github.com/projectcalico/calico/blob/master/libcalico-go/lib/ipam/ipam.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/libcalico-go/lib/ipam/ipam.go
 - id: multus-no-configured-calico-pools-node
   says: 'no configured Calico pools for node'
   means: no enabled IPPool of Calico covers this node
@@ -445,7 +445,7 @@ messages:
   - {changes: 'kubectl edit ippools.crd.projectcalico.org <pool>', if: 'to correct nodeSelector or disabled of a pool'}
   - {changes: 'calicoctl apply -f <file with the new pool>', if: 'or, to add a pool'}
   seen: 'failed to request IPv4 addresses: no configured Calico pools for node worker-3 '
-  source: https://github.com/projectcalico/calico/blob/master/libcalico-go/lib/ipam/ipam.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/libcalico-go/lib/ipam/ipam.go
 - id: multus-no-ips-available-pools
   says: 'No IPs available in pools: [{pool}'
   lasts: true
@@ -456,7 +456,7 @@ messages:
   - {changes: 'calicoctl apply -f <file with another pool>', if: 'if all are in use'}
   - {reads: 'calicoctl ipam check --show-problem-ips'}
   seen: 'Assigned 0 out of 1 requested IPv4 addresses; No IPs available in pools: [192.168.0.0/24]'
-  source: https://github.com/projectcalico/calico/blob/master/libcalico-go/lib/ipam/ipam.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/libcalico-go/lib/ipam/ipam.go
 - id: multus-no-ips-available-pools-multus-loses-part
   says: 'No IPs available in pools: ['
   if: ['ConfigMap/multus-daemon-config data.daemon-config\.json has .conflist']
@@ -477,7 +477,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node IP=autodetect', if: 'with IPv4 (restarts every calico-node pod)'}
   - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node IP6=autodetect', if: 'in an IPv6 cluster instead'}
   seen: 'no IPv4 or IPv6 addresses configured or detected, required for Calico networking'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/node/pkg/lifecycle/startup/startup.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-no-more-free-affine-blocks-strict-affinity
   says: 'No more free affine blocks and strict affinity enabled'
   means: the address blocks that Calico gave to this node are full, and it may not borrow from other nodes
@@ -488,7 +488,7 @@ messages:
   - {changes: 'calicoctl ipam release --ip=<address>', if: 'for an address that the check calls leaked'}
   - {reads: 'calicoctl ipam check --show-problem-ips'}
   seen: 'failed to request IPv4 addresses: Assigned 0 out of 1 requested IPv4 addresses; No more free affine blocks and strict affinity enabled'
-  source: https://github.com/projectcalico/calico/blob/master/libcalico-go/lib/ipam/ipam.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/libcalico-go/lib/ipam/ipam.go
 - id: multus-no-podcidr-node
   says: 'no podCidr for node'
   means: 'this node has no pod range, which Calico and Canal need when host-local gives the addresses'
@@ -497,7 +497,7 @@ messages:
   run:
   - {disrupts: 'vi /etc/kubernetes/manifests/kube-controller-manager.yaml', on: 'a control-plane node', if: 'with kubeadm, on each control-plane node in turn'}
   seen: 'plugin type="calico" failed (add): no podCidr for node worker-3'
-  source: https://github.com/projectcalico/calico/blob/master/cni-plugin/pkg/k8s/k8s.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/pkg/k8s/k8s.go
 - id: multus-not-enough-mark-bits-available
   says: 'Not enough mark bits available'
   in: ['calico-node', 'calico', 'canal', 'calico-system']
@@ -506,7 +506,7 @@ messages:
   run:
   - {changes: 'kubectl patch felixconfigurations.crd.projectcalico.org default --type merge -p ''{"spec":{"iptablesMarkMask":null,"nftablesMarkMask":null}}''', if: 'unless another program claims some of the default bits'}
   seen: '[PANIC][62] felix/driver.go 146: Not enough mark bits available. MarkMask=0x10000'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/felix/dataplane/driver.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/felix/dataplane/driver.go
 - id: multus-number-specified-environment-not-valid
   says: 'The AS number specified in the environment (AS={number}) is not valid'
   means: 'the variable AS of calico-node is {number}, which is no number of a BGP network'
@@ -514,7 +514,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node AS=<number>', if: 'with the right number (restarts every calico-node pod)'}
   seen: '[ERROR][8] startup/startup.go: The AS number specified in the environment (AS=sixty) is not valid'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/node/pkg/lifecycle/startup/startup.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-plugin-type-calico-delete-client-rate-limiter
   says: 'plugin type="calico" failed (delete): client rate limiter Wait returned an error: context deadline exceeded'
   releases: 'calico <3.30.7'
@@ -544,7 +544,7 @@ messages:
   cure: 'Bring the calico-node pod of this node to Running; it writes the file. If it runs, see that it mounts /var/lib/calico of the host. Waiting pods follow by themselves.'
   look: ['Pods calico-system k8s-app=calico-node', 'Pods kube-system k8s-app=calico-node']
   seen: 'plugin type="calico" failed (add): failed to read MTU file: open /var/lib/calico/mtu: no such file or directory'
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/cni-plugin/pkg/plugin/plugin.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/pkg/plugin/plugin.go
 - id: multus-recalculate-routes-dirtycidrs
   says: 'recalculateRoutesForDirtyCIDRs'
   in: ['calico', 'canal']
@@ -566,7 +566,7 @@ messages:
   - {disrupts: 'kubectl delete pod -A -l k8s-app=calico-node --field-selector spec.nodeName={node}'}
   - {reads: 'grep -E ''datastore_type|kubeconfig'' /etc/cni/net.d/10-calico.conflist', on: '{node}'}
   seen: 'plugin type="calico" failed (add): error getting ClusterInformation: resource does not exist: ClusterInformation(default) with error: clusterinformations.crd.projectcalico.org "default" not found'
-  source: https://github.com/projectcalico/calico/blob/master/libcalico-go/lib/errors/errors.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/libcalico-go/lib/errors/errors.go
 - id: multus-set-interface-up-state-address-already-use
   says: 'failed to set interface {iface} to UP state: address already in use'
   lasts: true
@@ -576,7 +576,7 @@ messages:
   - {disrupts: 'ip link delete <interface>', on: '{node}', if: 'for the tunnel of the network that no longer runs'}
   - {reads: 'ip -d link show type vxlan', on: '{node}'}
   seen: 'Error registering network: failed to set interface flannel.1 to UP state: address already in use'
-  source: https://github.com/flannel-io/flannel/blob/master/pkg/backend/vxlan/device.go
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/backend/vxlan/device.go
 - id: multus-there-incompatible-nft-rules-table
   says: 'there are incompatible nft rules in the table'
   lasts: true
@@ -596,7 +596,7 @@ messages:
   run:
   - {changes: 'kubectl edit felixconfigurations.crd.projectcalico.org default', if: 'if calico-node is Ready, to correct endpointStatusPathPrefix'}
   seen: 'timed out waiting for endpoint status file ''/var/run/calico/endpoint-status/k8s-web'': context deadline exceeded'
-  source: https://github.com/projectcalico/calico/blob/master/cni-plugin/pkg/wait/wait.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/pkg/wait/wait.go
 - id: multus-typha-discovery-enabled-but-failed
   says: 'Typha discovery enabled but discovery failed'
   means: calico-node cannot ask the Kubernetes API where Typha runs, or Typha is not installed
@@ -651,7 +651,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node CALICO_IPV4POOL_IPIP=<mode>', if: 'with Always, CrossSubnet or Never (restarts every calico-node pod)'}
   seen: '[ERROR][8] startup/startup.go: Unrecognized IPIP mode specified in CALICO_IPV4POOL_IPIP ''on'''
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/node/pkg/lifecycle/startup/startup.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-unrecognized-vxlan-mode-specified
   says: 'Unrecognized VXLAN mode specified in {name} ''{mode}'''
   means: 'the variable {name} of calico-node is {mode}, and only Always, CrossSubnet and Never exist'
@@ -659,7 +659,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node {name}=<mode>', if: 'with Always, CrossSubnet or Never (restarts every calico-node pod)'}
   seen: '[ERROR][8] startup/startup.go: Unrecognized VXLAN mode specified in CALICO_IPV4POOL_VXLAN ''true'''
-  source: https://github.com/projectcalico/calico/blob/release-v3.32/node/pkg/lifecycle/startup/startup.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-usepodcidr-found-but-there-no-ipv4-cidr
   says: 'usePodCidr found but there is no IPv4 CIDR configured'
   lasts: true
@@ -669,7 +669,7 @@ messages:
   run:
   - {disrupts: 'vi /etc/kubernetes/manifests/kube-controller-manager.yaml', on: 'a control-plane node', if: 'with kubeadm, on each control-plane node in turn'}
   seen: 'plugin type="calico" failed (add): usePodCidr found but there is no IPv4 CIDR configured'
-  source: https://github.com/projectcalico/calico/blob/master/cni-plugin/pkg/k8s/k8s.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/pkg/k8s/k8s.go
 - id: multus-waiting-enabled-ip-pools-created
   says: 'waiting for enabled IP pools to be created'
   lasts: true

@@ -10,7 +10,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
   seen: 'cni-conf-dir is not found: stat /host/etc/cni/net.d: no such file or directory'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/thin_entrypoint/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-cni-plugin-not-initialized
   says: 'cni plugin not initialized'
   means: no file of a network plugin lies in /etc/cni/net.d of this node, so the node stays NotReady
@@ -19,7 +19,7 @@ messages:
   - {disrupts: 'kubectl delete pod -A -l ''k8s-app in (calico-node,cilium,canal)'' --field-selector spec.nodeName={node}', if: 'if the pod of Calico or Cilium runs, so that it writes the file again'}
   - {disrupts: 'kubectl delete pod -A -l ''app in (flannel,kube-ovn-cni)'' --field-selector spec.nodeName={node}', if: 'the same for Flannel or Kube-OVN'}
   seen: 'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/server/status.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/status.go
 - id: multus-conf-file-not-found
   says: multus-conf-file is not found
   lasts: true
@@ -29,7 +29,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
   seen: 'multus-conf-file is not found: stat /tmp/multus-conf/00-multus.conf: no such file or directory'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/thin_entrypoint/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-could-not-find-plugin-configuration
   says: 'could not find a plugin configuration in {dir}'
   means: 'Multus waits for the configuration of the main network of the cluster in {dir}, and none came'
@@ -38,7 +38,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if the main network runs and writes to another directory'}
   seen: 'failed to find the primary CNI plugin: could not find a plugin configuration in /host/etc/cni/net.d'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/server/config/generator.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/generator.go
 - id: multus-default-gateway-cache-not-supported-version-1
   says: 'default gateway in cache: {...}not supported version: 1.1.0'
   releases: 'multus <4.2.4'
@@ -70,7 +70,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'error parsing configuration: missing ''type'''
-  source: https://github.com/containerd/containerd/blob/main/vendor/github.com/containernetworking/cni/libcni/conf.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/vendor/github.com/containernetworking/cni/libcni/conf.go
 - id: multus-error-parsing-configuration-unexpected-end-json
   says: 'error parsing configuration{...}unexpected end of JSON input'
   lasts: true
@@ -92,7 +92,7 @@ messages:
   - {changes: 'echo fs.inotify.max_user_instances=8192 > /etc/sysctl.d/99-inotify-instances.conf && sysctl -p /etc/sysctl.d/99-inotify-instances.conf', on: '{node}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then'}
   seen: 'failed to create new watcher for "/host/etc/cni/net.d": too many open files'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/server/config/manager.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
 - id: multus-failed-delete-server-socket-required-cni-conf
   says: 'failed (delete){...}server_socket is required in cni.conf'
   releases: 'multus >=4.2.1, multus <=4.3.0'
@@ -119,7 +119,7 @@ messages:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'once that pod runs again'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'if the default network was changed, to restart every Multus pod'}
   seen: 'failed to read the cluster primary CNI config /host/etc/cni/net.d/10-calico.conflist: open /host/etc/cni/net.d/10-calico.conflist: no such file or directory'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/server/config/manager.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
 - id: multus-failed-unmarshall-primary-cni-config
   says: 'failed to unmarshall primary CNI config:'
   restart_cures: true
@@ -137,7 +137,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to lower cniVersion instead of upgrading'}
   seen: 'incompatible CNI versions; config is "1.0.0", plugin supports ["0.1.0" "0.2.0" "0.3.0" "0.3.1" "0.4.0"]'
-  source: https://github.com/containernetworking/cni/blob/main/pkg/version/reconcile.go
+  source: https://github.com/containernetworking/cni/blob/v1.3.0/pkg/version/reconcile.go
 - id: multus-loadnetconf-least-one-delegate
   says: 'LoadNetConf: at least one delegate'
   restart_cures: true
@@ -146,7 +146,7 @@ messages:
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'once the pod of the default network runs on this node'}
   seen: 'error loading netconf: LoadNetConf: at least one delegate/clusterNetwork must be specified'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/types/conf.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/types/conf.go
 - id: multus-network-type-not-found
   says: 'network type not found in {file}'
   lasts: true
@@ -184,4 +184,4 @@ messages:
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod of the main network on {node}>', if: 'to have the file written again'}
   seen: 'could not override the network name: the primary CNI Configuration does not feature the network name: map[cniVersion:0.3.1 plugins:[]]'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/server/config/generator.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/generator.go

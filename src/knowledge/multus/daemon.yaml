@@ -8,7 +8,7 @@ messages:
   run:
   - {changes: 'kubectl apply -f <manifest of the multus release>', if: 'without a chart, with the image in the file pinned to that release'}
   seen: 'F1223 10:00:00.000000 7 main.go:95] cannot identify node name from MULTUS_NODE_NAME env variables'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/kubeconfig_generator/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/kubeconfig_generator/main.go
 - id: multus-certificate-not-signed-last-cert-store
   says: 'certificate was not signed, last cert store err'
   means: nobody approved the certificate request of this node, so Multus with per-node certificates cannot reach the API
@@ -18,7 +18,7 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'or, to switch perNodeCertificate off'}
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'then'}
   seen: 'certificate was not signed, last cert store err: <nil> err: timed out waiting for the condition'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/kubeconfig.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/kubeconfig.go
 - id: multus-cni-bin-dir-not-found
   says: 'cni-bin-dir is not found'
   lasts: true
@@ -29,14 +29,14 @@ messages:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
   - {reads: 'grep -rn "bin_dir" /etc/containerd /var/lib/rancher/*/agent/etc/containerd 2>/dev/null', on: '{node}'}
   seen: 'Failed to verify options: cni-bin-dir is not found: stat /host/opt/cni/bin: no such file or directory'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/thin_entrypoint/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-cni-request-failed-status-400
   says: 'CNI request failed with status 400'
   weak: true
   means: the network daemon of this node answered that it could not make the network of the pod; the reason stands behind this text
   cure: 'Read the part behind the last ERRORED or networking: it names the plugin and its reason. Cure that; waiting pods are retried by themselves.'
   seen: 'plugin type="multus-shim" name="multus-cni-network" failed (add): CmdAdd (shim): CNI request failed with status 400'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/docs/thick-plugin.md
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/docs/thick-plugin.md
 - id: multus-cni-version-mandatory-parameter-when-multus-config
   says: "the CNI version is a mandatory parameter when the '-multus-config-file=auto' option is used"
   means: cniVersion is missing in daemon-config.json of Multus
@@ -46,7 +46,7 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'then, to restart every Multus pod'}
   seen: "the CNI version is a mandatory parameter when the '-multus-config-file=auto' option is used"
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/multus-daemon/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
 - id: multus-connection-limit-must-greater-than-0-got
   says: 'connection limit must be greater than 0, got {limit}'
   lasts: true
@@ -56,7 +56,7 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'then, to restart every Multus pod'}
   seen: 'failed start the multus thick-plugin listener: connection limit must be greater than 0, got 0'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/multus-daemon/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
 - id: multus-could-not-extract-cni-command-args-missing
   says: 'could not extract the CNI command args: missing CNI_'
   releases: 'multus <4.3.0'
@@ -90,7 +90,7 @@ messages:
   - {disrupts: 'kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=512Mi', if: 'if it was killed for memory (restarts every Multus pod)'}
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'otherwise, once the main network plugin runs'}
   seen: 'CmdStatus (shim): CheckAPIReadyNow: Daemon not reachable over socketfile: dial unix /run/multus/multus.sock: connect: connection refused'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/server/api/api.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/api/api.go
 - id: multus-delete-cmddel-shim-send-cni-request
   says: 'failed (delete): CmdDel (shim): failed to send CNI request'
   overrides: [multus-send-cni-request-post-http-dummy]
@@ -120,7 +120,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
   seen: 'error getting node name for perNodeCertificate, please check manifest to have MULTUS_NODE_NAME'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/kubeconfig.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/kubeconfig.go
 - id: multus-error-getting-pod-unauthorized
   says: 'error getting pod: Unauthorized'
   restart_cures: true
@@ -170,7 +170,7 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'to set multusConfigFile to auto'}
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'or, to mount the file'}
   seen: 'failed to copy the user provided configuration /tmp/multus-conf/00-multus.conf: failed to open (READ only) file /tmp/multus-conf/00-multus.conf'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/multus-daemon/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
 - id: multus-failed-get-context-cluster-kube-config
   says: 'failed to get context for in-cluster kube config'
   overrides: [kubernetes-open-var-run-secrets-kubernetes-serviceaccount-token]
@@ -203,7 +203,7 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'to correct bootstrapKubeconfig'}
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'or, to mount the file'}
   seen: 'failed to load bootstrap kubeconfig /var/lib/kubelet/kubeconfig: stat /var/lib/kubelet/kubeconfig: no such file or directory'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/kubeconfig.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/kubeconfig.go
 - id: multus-failed-persist-multus-configuration
   says: 'failed to persist the multus configuration:'
   in: ['kube-multus', 'multus', 'rke2-multus']
@@ -228,7 +228,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
   seen: 'failed to prepare the cni-socket for communicating with the shim: failed to create pod info socket directory /host/run/multus: permission denied'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/multus-daemon/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
 - id: multus-failed-run-multus-daemon-root
   says: failed to run multus-daemon with root
   lasts: true
@@ -240,7 +240,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
   seen: 'failed to run multus-daemon with root: <nil>, now running in uid: 1000'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/multus-daemon/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
 - id: multus-flag-provided-but-not-defined-cni-version
   says: 'flag provided but not defined: -cni-version'
   means: the image is thick Multus, but the DaemonSet starts it with the arguments of the thin one
@@ -268,7 +268,7 @@ messages:
   cure: 'Upgrade Multus to 4.2.3 or later, which writes the address without brackets. Until then go back to the image that ran before, and restart the DaemonSet so that all its parts come from one release.'
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.image']
   seen: 'Multus: GetK8sClient: failed to get context for the kubeconfig: host must be a URL or a host:port pair: "https://[10.43.0.1]:443"'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/thin_entrypoint/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-netplugin-failed-no-error-message-signal-killed
   says: 'netplugin failed with no error message: signal: killed'
   means: the kernel killed the CNI plugin while it ran; with thick Multus it counts against the 50Mi limit of the Multus pod
@@ -304,7 +304,7 @@ messages:
   means: the default network removed its configuration from this node, and Multus restarts until it is back
   cure: Bring the pod of the default network (Calico, Cilium, Flannel, Kube-OVN) on this node back to Running. Multus then comes back by itself.
   seen: '2026-01-10T08:00:00Z [verbose] readiness indicator file is gone. restart multus-daemon'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/server/config/manager.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
 - id: multus-rollout-not-making-progress-last-change
   says: '" rollout is not making progress - last change'
   weak: true
@@ -322,7 +322,7 @@ messages:
   - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'once the package or runtime_type is corrected'}
   - {reads: 'grep -n runtime_type /etc/containerd/config.toml', on: '{node}'}
   seen: 'failed to create containerd task: failed to start shim: failed to resolve runtime path: runtime "io.containerd.runc.v1" binary not installed "containerd-shim-runc-v1": file does not exist: unknown'
-  source: https://github.com/containerd/containerd/blob/release/2.3/core/runtime/v2/shim_manager.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/core/runtime/v2/shim_manager.go
 - id: multus-send-cni-request-post-http-dummy
   says: 'failed to send CNI request: Post "http://dummy/cni"'
   restart_cures: true
@@ -341,7 +341,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}''', if: 'if no chart owns the DaemonSet (restarts every Multus pod)'}
   seen: 'failed to create multus kubeconfig: file /var/run/secrets/kubernetes.io/serviceaccount/ca.crt not found: stat /var/run/secrets/kubernetes.io/serviceaccount/ca.crt: no such file or directory'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/thin_entrypoint/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-sock-connect-no-such-file-directory
   says: 'multus.sock: connect: no such file or directory'
   restart_cures: true
@@ -351,7 +351,7 @@ messages:
   run:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the Multus pod runs and socketDir does not fit its mount of /run'}
   seen: 'CheckAPIReadyNow: Daemon not reachable over socketfile: Get "http://dummy/healthz": dial unix /run/multus/multus.sock: connect: no such file or directory'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/docs/thick-plugin.md
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/docs/thick-plugin.md
 - id: multus-startmultusdaemon-failed-load
   says: 'startMultusDaemon failed to load the'
   in: [kube-multus, multus]
@@ -362,7 +362,7 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'then, to restart every Multus pod'}
   seen: "startMultusDaemon failed to load the multus configuration: failed to unmarshall the daemon configuration: invalid character '}'"
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/multus-daemon/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
 - id: multus-still-waiting-readinessindicatorfile
   says: 'still waiting for readinessindicatorfile @'
   means: the default network of this node has not written its file yet, and Multus waits for it before it serves pods
@@ -371,7 +371,7 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the pod of the default network runs, with thick Multus'}
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'then'}
   seen: 'have you checked that your default network is ready? still waiting for readinessindicatorfile @ /host/run/multus/cni/net.d/10-ovn-kubernetes.conf. pollimmediate error: timed out waiting for the condition'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/multus-daemon/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
 - id: multus-unable-rotate-token-failed-read-file
   says: 'Unable to rotate token: failed to read token file'
   in: [kube-multus, multus]

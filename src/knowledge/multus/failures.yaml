@@ -8,7 +8,7 @@ failures:
   cure: restart the Multus pod of that node
   lacks: [Multus]
   seen: 'CheckAPIReadyNow: Daemon not reachable over socketfile: Get "http://dummy/healthz": dial unix /run/multus/multus.sock: connect: no such file or directory'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/docs/thick-plugin.md
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/docs/thick-plugin.md
 - id: multus-sandbox-kube-ovn-socket
   step: sandbox
   says: ['kube-ovn-daemon.sock']
@@ -19,7 +19,7 @@ failures:
   - {disrupts: 'kubectl delete pod -A -l app=kube-ovn-cni --field-selector spec.nodeName={node}'}
   lacks: [KubeOvnCni]
   seen: 'plugin type="kube-ovn" failed (add): RPC failed; Post "http://dummy/api/v1/add": dial unix /run/openvswitch/kube-ovn-daemon.sock: connect: connection refused'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/cmd/cni/cni.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/cmd/cni/cni.go
 - id: multus-sandbox-nad-missing
   step: sandbox
   says: ['cannot find a network-attachment-definition']
@@ -31,7 +31,7 @@ failures:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if a selector of the cluster is wrong'}
   lacks: [Attachment]
   seen: 'error getting delegates: cannot find a network-attachment-definition (backup-net) in namespace (rook-ceph)'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/k8sclient.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-sandbox-multus-plugin
   step: sandbox
   says: ['failed to find plugin "multus']
@@ -50,7 +50,7 @@ failures:
   means: the range of whereabouts has no free address
   cure: free the allocations of pods that are gone, or widen the range
   seen: 'error at storage engine: Could not allocate IP in range: ip: 192.168.20.10 / - 192.168.20.20 / range: 192.168.20.0/24 / excludeRanges: []'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/allocate/allocate.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/allocate/allocate.go
 - id: multus-sandbox-host-local-full
   step: sandbox
   says: ['no IP addresses available in range set']
@@ -58,7 +58,7 @@ failures:
   means: host-local has no free address on the node
   cure: delete the files of containers that are gone below /var/lib/cni/networks, or widen the range
   seen: 'failed to allocate for range 0: no IP addresses available in range set: 10.244.1.1-10.244.1.254'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/allocator.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/allocator.go
 - id: multus-sandbox-master-missing
   step: sandbox
   says: ['failed to lookup master {...}not found']
@@ -74,7 +74,7 @@ failures:
   means: the node lacks the binary of a CNI plugin
   cure: install it into the directory of the message
   seen: 'error adding container to network "public-net": failed to find plugin "macvlan" in path [/opt/cni/bin /opt/cni/bin]'
-  source: https://github.com/containernetworking/cni/blob/main/pkg/invoke/find.go
+  source: https://github.com/containernetworking/cni/blob/v1.3.0/pkg/invoke/find.go
 - id: multus-sandbox-link-busy
   step: sandbox
   says: ['device or resource busy']
@@ -85,7 +85,7 @@ failures:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   lacks: []
   seen: 'plugin type="ipvlan" failed (add): failed to create ipvlan: device or resource busy'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/ipvlan/ipvlan.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/ipvlan/ipvlan.go
 - id: multus-sandbox-range-exhausted
   step: sandbox
   says: [NoAvailableAddress]
@@ -97,7 +97,7 @@ failures:
   - {changes: 'kubectl delete ips.kubeovn.io <name>', if: 'only for a pod that no longer exists'}
   lacks: [Addresses]
   seen: E0217 13:16:00.1 1 pod.go:1659] NoAvailableAddress
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/ipam/ipam.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/ipam.go
 - id: multus-sandbox-no-address
   step: sandbox
   says: ['no address allocated']
@@ -108,7 +108,7 @@ failures:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
   lacks: [Addresses, KubeOvnController]
   seen: 'plugin type="kube-ovn" failed (add): RPC failed; request ip return 500 no address allocated to pod rook-ceph/rook-ceph-osd-1-798wnjcq9l-p6fwv provider ovn, please see kube-ovn-controller logs to find errors'
-  source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/daemon/handler.go
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/handler.go
 - id: multus-sandbox-calico-unauthorized
   step: sandbox
   says: ['connection is unauthorized: Unauthorized']
@@ -139,7 +139,7 @@ failures:
   cure: bring the pod of the default network on that node to Ready; Multus then goes on by itself
   lacks: [Multus, PodNetwork]
   seen: 'have you checked that your default network is ready? still waiting for readinessindicatorfile @ /host/run/multus/cni/net.d/10-ovn-kubernetes.conf. pollimmediate error: timed out waiting for the condition'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/multus-daemon/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
 - id: multus-sandbox-api-unreachable
   step: sandbox
   says: ['i/o timeout', 'no route to host']
@@ -151,7 +151,7 @@ failures:
   - {disrupts: 'kubectl delete pod -A -l k8s-app=cilium --field-selector spec.nodeName={node}', if: 'if Cilium replaces it'}
   lacks: [ServiceAddresses, PodNetwork, KubeOvnCni]
   seen: 'plugin type="calico" failed (add): error getting ClusterInformation: Get "https://10.96.0.1:443/apis/crd.projectcalico.org/v1/clusterinformations/default": dial tcp 10.96.0.1:443: i/o timeout'
-  source: https://github.com/projectcalico/calico/blob/master/cni-plugin/pkg/plugin/plugin.go
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/pkg/plugin/plugin.go
 - id: multus-multus-start-text-file-busy
   step: multus-start
   says: ['Text file busy']
@@ -181,7 +181,7 @@ failures:
   - {reads: 'kubectl debug node/{node} -it --image=busybox -- ls -la /host/opt/cni/bin'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {object}', if: 'when it can write'}
   seen: 'failed to copy file multus-shim: cannot write data to temp file "/host/opt/cni/bin/multus-shim.temp": write /host/opt/cni/bin/multus-shim.temp1893216547: no space left on device'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/cmdutils/utils.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/cmdutils/utils.go
 - id: multus-multus-start-read-only-file-system
   step: multus-start
   says: ['read-only file system', 'temp file', 'no such file or directory']
@@ -191,7 +191,7 @@ failures:
   run:
   - {reads: 'kubectl debug node/{node} -it --image=busybox -- grep -rE ''bin_dir|plugin_dirs'' /host/etc/containerd /host/etc/crio'}
   seen: 'failed to copy file multus-shim: cannot create temp file "multus-shim.temp" in "/host/opt/cni/bin": open /host/opt/cni/bin/multus-shim.temp1893216547: read-only file system'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/cmdutils/utils.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/cmdutils/utils.go
 - id: multus-multus-start-type
   step: multus-start
   says: ['--type']
@@ -199,4 +199,4 @@ failures:
   means: '--type of the init container is missing or invalid'
   cure: set it to thin or thick, as Multus is
   seen: '--type is missing or --type has invalid value'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/install_multus/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/install_multus/main.go

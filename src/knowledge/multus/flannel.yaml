@@ -19,7 +19,7 @@ messages:
   run:
   - {changes: 'modprobe wireguard && echo wireguard >> /etc/modules-load.d/cni.conf', on: '{node}'}
   seen: 'Error registering network: could not create wireguard interface: operation not supported'
-  source: https://github.com/flannel-io/flannel/blob/master/pkg/backend/wireguard/device.go
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/backend/wireguard/device.go
 - id: multus-env-variables-pod-name-namespace-must-set
   says: 'env variables POD_NAME and POD_NAMESPACE must be set'
   in: ['kube-flannel', 'flannel']
@@ -51,7 +51,7 @@ messages:
   - {changes: 'kubectl -n {object_ns} edit configmap kube-flannel-cfg'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart daemonset kube-flannel-ds', if: 'then, to restart every Flannel pod'}
   seen: 'Failed to create SubnetManager: error parsing subnet config: invalid character ''}'' looking for beginning of object key string'
-  source: https://github.com/flannel-io/flannel/blob/master/Documentation/troubleshooting.md
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/Documentation/troubleshooting.md
 - id: multus-error-registering-network-operation-not-permitted
   says: 'Error registering network: operation not permitted'
   lasts: true
@@ -62,7 +62,7 @@ messages:
   - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds'}
   - {changes: 'kubectl label namespace kube-flannel pod-security.kubernetes.io/enforce=privileged --overwrite', if: 'to allow privileged pods in its namespace'}
   seen: 'E0112 08:00:00.000000       1 main.go:335] Error registering network: operation not permitted'
-  source: https://github.com/flannel-io/flannel/blob/master/Documentation/troubleshooting.md
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/Documentation/troubleshooting.md
 - id: multus-error-registering-network-operation-not-supported
   says: 'Error registering network: operation not supported'
   lasts: true
@@ -109,7 +109,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-flannel set env daemonset/kube-flannel-ds -c kube-flannel EVENT_QUEUE_DEPTH=<more than the number of nodes>', if: 'with more than 5000 nodes (restarts every Flannel pod)'}
   seen: 'Failed to create SubnetManager: error waiting for nodeController to sync state: context deadline exceeded'
-  source: https://github.com/flannel-io/flannel/blob/master/pkg/subnet/kube/kube.go
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/kube/kube.go
 - id: multus-failed-check-br-netfilter
   says: 'Failed to check br_netfilter'
   means: the kernel module br_netfilter is not loaded on this node
@@ -117,7 +117,7 @@ messages:
   run:
   - {changes: 'modprobe br_netfilter && echo br_netfilter >> /etc/modules-load.d/k8s.conf', on: '{node}'}
   seen: 'Failed to check br_netfilter: stat /proc/sys/net/bridge/bridge-nf-call-iptables: no such file or directory'
-  source: https://github.com/flannel-io/flannel/blob/master/main.go
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/main.go
 - id: multus-failed-find-any-valid-interface-use
   says: 'Failed to find any valid interface to use'
   in: [kube-flannel, flannel]
@@ -128,7 +128,7 @@ messages:
   - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds'}
   - {reads: 'ip -br addr; ip route show default', on: '{node}'}
   seen: 'Failed to find any valid interface to use …'
-  source: https://github.com/flannel-io/flannel/blob/master/main.go
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/main.go
 - id: multus-failed-find-ipv4-address-interface
   says: 'failed to find IPv4 address for interface {iface}'
   in: ['kube-flannel', 'flannel']
@@ -153,7 +153,7 @@ messages:
   - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'after that change, to restart every Flannel pod'}
   - {reads: 'ip -6 -br addr', on: '{node}'}
   seen: 'Failed to find any valid interface to use: failed to find IPv6 address for interface eth0'
-  source: https://github.com/flannel-io/flannel/blob/master/pkg/ipmatch/match.go
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/ipmatch/match.go
 - id: multus-failed-find-plugin-flannel-path
   says: 'failed to find plugin "flannel" in path'
   means: the plugin flannel is not in the plugin folder of this node; the reference plugins no longer contain it since release 1.0
@@ -173,7 +173,7 @@ messages:
   run:
   - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart'}
   seen: 'Failed to create SubnetManager: failed to read net conf: open /etc/kube-flannel/net-conf.json: no such file or directory'
-  source: https://github.com/flannel-io/flannel/blob/master/Documentation/troubleshooting.md
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/Documentation/troubleshooting.md
 - id: multus-find-interface-use-matches-interfaces-regexes
   says: 'Failed to find interface to use that matches the interfaces and/or regexes provided'
   means: 'Flannel finds no interface on this node that matches its arguments --iface, --iface-regex or --iface-can-reach'
@@ -192,7 +192,7 @@ messages:
   run:
   - {changes: 'ETCDCTL_API=3 etcdctl put /coreos.com/network/config ''<the same json as before>''', on: 'a control-plane node', if: 'with the endpoints and certificates that Flannel uses'}
   seen: 'Couldn''t fetch network config: flannel config not found in etcd store. Did you create your config using etcdv3 API?'
-  source: https://github.com/flannel-io/flannel/blob/master/pkg/subnet/etcd/registry.go
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/etcd/registry.go
 - id: multus-get-default-interface-find-route
   says: 'failed to get default interface: unable to find default route'
   lasts: true
@@ -232,7 +232,7 @@ messages:
   run:
   - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg', if: 'if pods need no IPv6, to set EnableIPv6 to false'}
   seen: 'Error registering network: failed to acquire lease: missing IPv6 address on n.Spec.PodCIDRs'
-  source: https://github.com/flannel-io/flannel/blob/master/pkg/subnet/kube/kube.go
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/kube/kube.go
 - id: multus-no-ipv4-addresses-found-interface-retrying
   says: 'no IPv4 addresses found for interface {iface}, retrying'
   means: 'interface {iface}, over which Flannel links the nodes, has lost its address on this node'
@@ -240,7 +240,7 @@ messages:
   run:
   - {reads: 'ip addr show dev {iface}', on: '{node}'}
   seen: no IPv4 addresses found for interface eth0, retrying
-  source: https://github.com/flannel-io/flannel/blob/master/pkg/backend/vxlan/vxlan.go
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/backend/vxlan/vxlan.go
 - id: multus-no-nftables-support
   says: 'no nftables support:'
   in: ['kube-flannel', 'flannel']
@@ -261,7 +261,7 @@ messages:
   run:
   - {disrupts: 'vi /etc/kubernetes/manifests/kube-controller-manager.yaml', on: 'a control-plane node', if: 'with kubeadm, on each control-plane node in turn'}
   seen: 'Error registering network: failed to acquire lease: node "worker-2" pod cidr not assigned'
-  source: https://github.com/flannel-io/flannel/blob/master/pkg/subnet/kube/kube.go
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/kube/kube.go
 - id: multus-open-run-flannel-subnet-env-no-such
   says: 'open /run/flannel/subnet.env: no such file or directory'
   means: 'Flannel does not run on this node, so its plugin does not know the range of the node; or Flannel was removed, and its old configuration file is still there'
@@ -300,7 +300,7 @@ messages:
   - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg'}
   - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'then, to restart every Flannel pod'}
   seen: 'subnet "10.244.0.0/16" specified in the flannel net config doesn''t contain "10.42.0.0/24" PodCIDR of the "worker-1" node'
-  source: https://github.com/flannel-io/flannel/blob/master/pkg/subnet/kube/kube.go
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/kube/kube.go
 - id: multus-timeout-contacting-kube-api-failed-patch-node
   says: 'timeout contacting kube-api, failed to patch node "{node_name}"'
   means: 'flannel could not write its address to Node {node_name}: the API server does not answer, or the ClusterRole flannel may not patch nodes/status'
@@ -309,7 +309,7 @@ messages:
   run:
   - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'for "forbidden", without a chart'}
   seen: 'timeout contacting kube-api, failed to patch node "worker-1". Error: context deadline exceeded'
-  source: https://github.com/flannel-io/flannel/blob/master/pkg/subnet/kube/kube.go
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/kube/kube.go
 - id: multus-udp-backend-not-supported-architecture
   says: 'UDP backend is not supported on this architecture'
   means: 'Flannel is set to its old way by UDP, which exists only on amd64'
@@ -341,4 +341,4 @@ messages:
   - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg', if: 'to change the Type of the backend'}
   - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'then, one node at a time'}
   seen: 'Error registering network: your PublicIP differs from interface IP, meaning that probably you''re on a NAT, which is not supported by host-gw backend'
-  source: https://github.com/flannel-io/flannel/blob/master/pkg/backend/hostgw/hostgw.go
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/backend/hostgw/hostgw.go

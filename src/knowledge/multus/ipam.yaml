@@ -7,7 +7,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'error adding container to network "storage": the ''address'' field is expected to be in CIDR notation, got: ''192.168.20.5'''
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/static/main.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/static/main.go
 - id: multus-allocated-duplicate-allocation-not-allowed
   says: '{ip} has been allocated to {id}, duplicate allocation is not allowed'
   means: 'host-local still holds address {ip} for this sandbox, because an earlier attempt to make it broke off without cleaning up'
@@ -16,7 +16,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}'}
   - {changes: 'rm /var/lib/cni/networks/<network>/{ip}', on: '{node}', if: 'if the message stays and no running pod has the address'}
   seen: 'failed to allocate for range 0: 10.244.1.7 has been allocated to 5f2c, duplicate allocation is not allowed'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/allocator.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/allocator.go
 - id: multus-cannot-use-ipam-when-disablecontainerinterface-flag
   says: 'cannot use IPAM when DisableContainerInterface flag is set'
   means: 'the bridge network shall leave the interface of the pod switched off (disableContainerInterface), and yet give it an address'
@@ -25,7 +25,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'plugin type="bridge" name="storage" failed (add): cannot use IPAM when DisableContainerInterface flag is set'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/bridge/bridge.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
 - id: multus-could-not-find-plugin-configuration-k3s-keeps-network
   says: 'could not find a plugin configuration in {dir}'
   if: ['Node status.nodeInfo.kubeletVersion has +k3s']
@@ -46,7 +46,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to use whereabouts instead of dhcp'}
   seen: 'error adding container to network "storage": error calling DHCP.Allocate: DHCP option Subnet Mask not found in DHCPACK'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/dhcp/lease.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/dhcp/lease.go
 - id: multus-dhcp-sock-bind-address-already-use
   says: 'dhcp.sock: bind: address already in use'
   lasts: true
@@ -66,7 +66,7 @@ messages:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once it is corrected'}
   seen: 'plugin type="macvlan" failed (add): CNI version 0.2.0 does not support more than 1 address per family'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/config.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/config.go
 - id: multus-entry-ips-field-not-cidr-notation-got
   says: 'an entry in the ''ips'' field is NOT in CIDR notation, got: ''{ip}'''
   means: 'the pod asks for the address {ip} without the length of its network, which the address plugin static needs'
@@ -86,7 +86,7 @@ messages:
   - {changes: 'rm -f /run/cni/dhcp.sock', on: '{node}', if: 'if a socket is left and no DHCP daemon runs, before you start one'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to change ipam to whereabouts'}
   seen: 'error dialing DHCP daemon: dial unix /run/cni/dhcp.sock: connect: no such file or directory'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/dhcp/main.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/dhcp/main.go
 - id: multus-failed-add-ip-addr-permission-denied
   says: 'failed to add IP addr {...}: permission denied'
   means: IPv6 is switched off in the kernel of this node (disable_ipv6=1), but the network gives the pod an IPv6 address
@@ -97,7 +97,7 @@ messages:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to take the IPv6 range out'}
   - {reads: 'cat /proc/cmdline', on: '{node}'}
   seen: 'failed to add IP addr {1 {{fd00:20::5 ffffffffffffffff0000000000000000}} fd00:20::1} to "net1": permission denied'
-  source: https://github.com/containernetworking/plugins/blob/main/pkg/ipam/ipam_linux.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
 - id: multus-failed-add-route-file-exists
   says: "failed to add route '{...}: file exists"
   means: the route in the NetworkAttachmentDefinition already exists in the pod, mostly a second default route
@@ -106,7 +106,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: "failed to add route '{0.0.0.0 00000000} via 192.168.20.1 dev net1 metric 0 (Scope: 0, Table: 0)': file exists"
-  source: https://github.com/containernetworking/plugins/blob/main/pkg/ipam/ipam_linux.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
 - id: multus-failed-add-route-network-unreachable
   says: "failed to add route '{...}: network is unreachable"
   means: the gateway of a route in the NetworkAttachmentDefinition does not lie in the range that the pod gets
@@ -115,7 +115,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: "failed to add route '{10.0.0.0 ffffff00} via 192.168.30.1 dev net1 metric 0 (Scope: 0, Table: 0)': network is unreachable"
-  source: https://github.com/containernetworking/plugins/blob/main/pkg/ipam/ipam_linux.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
 - id: multus-failed-allocate-all-requested-ips
   says: 'failed to allocate all requested IPs: {ip}'
   means: 'the pod asks for the fixed address {ip}, which lies in no range of this host-local network'
@@ -139,7 +139,7 @@ messages:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to remove the IPv6 range'}
   - {reads: 'cat /proc/cmdline; sysctl net.ipv6.conf.all.disable_ipv6', on: '{node}'}
   seen: 'failed to enable IPv6 for interface "net1" (net/ipv6/conf/net1/disable_ipv6=): open /proc/sys/net/ipv6/conf/net1/disable_ipv6: no such file or directory'
-  source: https://github.com/containernetworking/plugins/blob/main/pkg/ipam/ipam_linux.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
 - id: multus-failed-set-up-network-down
   says: 'failed to set "{iface}" UP: network is down'
   lasts: true
@@ -150,7 +150,7 @@ messages:
   - {changes: 'ip link set dev <master interface> up', on: '{node}', if: 'with the master of the network, until the next boot'}
   - {reads: 'ip -br link', on: '{node}'}
   seen: 'plugin type="vlan" failed (add): failed to set "net1" UP: network is down'
-  source: 'https://github.com/containernetworking/plugins/blob/main/pkg/ipam/ipam_linux.go'
+  source: 'https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go'
 - id: multus-invalid-range-set-empty
   says: 'invalid range set {number}: empty range set'
   means: 'ranges of the NetworkAttachmentDefinition holds an empty list'
@@ -188,7 +188,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'plugin type="static" failed (add): the ''ip'' field is expected to be in CIDR notation, got: ''192.168.20.7'''
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/static/main.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/static/main.go
 - id: multus-ipam-config-missing-key
   says: 'IPAM config missing ''ipam'' key'
   lasts: true
@@ -198,7 +198,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'error adding container to network "storage": plugin type="macvlan" failed (add): IPAM config missing ''ipam'' key'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/config.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/config.go
 - id: multus-ipam-plugin-returned-missing-ip-config
   says: 'IPAM plugin returned missing IP config'
   lasts: true
@@ -208,7 +208,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'plugin type="macvlan" failed (add): IPAM plugin returned missing IP config'
-  source: 'https://github.com/containernetworking/plugins/blob/main/plugins/main/macvlan/macvlan.go'
+  source: 'https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/macvlan/macvlan.go'
 - id: multus-network-host-bits-set
   says: 'Network has host bits set'
   means: subnet in the ipam part of the network is the address of a host, not of a network
@@ -217,7 +217,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'invalid range set 0: Network has host bits set. For a subnet mask of length 24 the network address is 192.168.20.0'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/range.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/range.go
 - id: multus-network-too-small-allocate
   says: 'Network {network} too small to allocate from'
   lasts: true
@@ -228,7 +228,7 @@ messages:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once it is corrected'}
   seen: 'plugin type="macvlan" name="public-net" failed (add): invalid range set 0: Network 192.168.20.8/31 too small to allocate from'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/range.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/range.go
 - id: multus-no-ip-addresses-available-range-set
   says: 'no IP addresses available in range set'
   means: all addresses of the host-local range are marked as taken on this node, often by files that an unclean reboot left behind
@@ -238,7 +238,7 @@ messages:
   - {changes: 'rm /var/lib/cni/networks/<network>/<address>', on: '{node}', if: 'for each address that no pod of the node has'}
   - {reads: 'ls /var/lib/cni/networks/*', on: '{node}'}
   seen: 'failed to allocate for range 0: no IP addresses available in range set: 10.244.1.1-10.244.1.254'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/allocator.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/allocator.go
 - id: multus-no-ip-addresses-supplied-interface
   says: 'No IP addresses supplied on interface: {iface}'
   means: 'the plugin sbr finds no address on {iface}, since the plugin before it in the list has no ipam part'
@@ -256,7 +256,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'plugin type="host-local" failed (add): no IP ranges specified'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/config.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/config.go
 - id: multus-no-more-tries
   says: 'no more tries'
   in: [dhcp, FailedCreatePodSandBox, rook]
@@ -266,7 +266,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to change ipam to whereabouts'}
   seen: 'error calling DHCP.Allocate: no more tries'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/dhcp/lease.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/dhcp/lease.go
 - id: multus-plugin-type-ipvlan-add-ip-addr-address
   says: 'plugin type="ipvlan"{...}failed to add IP addr {...}: address already in use'
   means: 'another pod on this node already has the same address on the same master interface'
@@ -306,7 +306,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'plugin type="host-local" failed (add): invalid range set 0: RangeEnd 192.168.21.250 not in network 192.168.20.0/24'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/range.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/range.go
 - id: multus-rangestart-not-network
   says: 'RangeStart {address} not in network {network}'
   lasts: true
@@ -317,7 +317,7 @@ messages:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once it is corrected'}
   seen: 'invalid range set 0: RangeStart 192.168.21.10 not in network 192.168.20.0/24'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/range.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/range.go
 - id: multus-requested-ip-address-not-available-range-set
   says: 'requested IP address {ip} is not available in range set'
   means: 'another pod on this node already has the fixed address {ip}'
@@ -327,7 +327,7 @@ messages:
   - {changes: 'rm /var/lib/cni/networks/<network>/{ip}', on: '{node}', if: 'if no pod of the node has it'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'otherwise, to choose another address'}
   seen: 'failed to allocate for range 0: requested IP address 192.168.20.9 is not available in range set 192.168.20.1-192.168.20.20'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/allocator.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/allocator.go
 - id: multus-requested-ip-subnet-gateway
   says: 'requested ip {ip} is subnet''s gateway'
   means: 'the pod asks for address {ip}, which the network definition reserves for its gateway'
@@ -339,4 +339,4 @@ messages:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to ask for another address'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to correct gateway'}
   seen: 'error adding container to network "storage": failed to allocate for range 0: requested ip 192.168.20.1 is subnet''s gateway'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/ipam/host-local/backend/allocator/allocator.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/allocator.go

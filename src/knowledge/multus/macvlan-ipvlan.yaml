@@ -8,7 +8,7 @@ messages:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if the pod of the default network runs and writes to another folder'}
   - {reads: 'ls -l /etc/cni/net.d', on: '{node}'}
   seen: 'failed to create multus config: cannot find valid master CNI config in "/host/etc/cni/net.d"'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/thin_entrypoint/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-cannot-get-cniversion-master-cni-config-file
   says: 'cannot get cniVersion in master CNI config file "{file}"'
   lasts: true
@@ -18,7 +18,7 @@ messages:
   - {changes: 'rm /etc/cni/net.d/<file>', on: '{node}', if: 'if the file belongs to a network that was removed'}
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'once the file has a cniVersion or is gone'}
   seen: 'failed to create multus config: cannot get cniVersion in master CNI config file "/host/etc/cni/net.d/10-flannel.conflist": <nil>'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/thin_entrypoint/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-chained-master-failure-prevresult-lacks-single-named
   says: 'chained master failure. PrevResult lacks a single named interface'
   means: 'the ipvlan network has no master, and the plugin before it in the list did not make exactly one interface to build on'
@@ -27,7 +27,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'error adding container to network "storage": chained master failure. PrevResult lacks a single named interface'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/ipvlan/ipvlan.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/ipvlan/ipvlan.go
 - id: multus-cni-version-while-master-plugin
   says: 'Multus cni version is "{wanted}" while master plugin cni version is'
   means: the argument --cni-version of Multus differs from the cniVersion of the default network
@@ -36,7 +36,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
   seen: 'failed to create multus config: Multus cni version is "0.3.1" while master plugin cni version is "1.0.0"'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/cmd/thin_entrypoint/main.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-container-interface-no-veth-peer
   says: 'container interface {iface} has no veth peer'
   means: 'the network limits the bandwidth of {iface}, and the plugin bandwidth can do so only with interfaces of the bridge kind, not with macvlan or ipvlan'
@@ -55,7 +55,7 @@ messages:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to name the bridge or bond as master in spec.config'}
   - {reads: 'ip -d link', on: '{node}'}
   seen: 'plugin type="ipvlan" failed (add): failed to create ipvlan: device or resource busy'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/ipvlan/ipvlan.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/ipvlan/ipvlan.go
 - id: multus-failed-create-ipvlan-operation-not-supported
   says: 'failed to create ipvlan: operation not supported'
   lasts: true
@@ -66,7 +66,7 @@ messages:
   - {changes: 'modprobe ipvlan && echo ipvlan >> /etc/modules-load.d/cni.conf', on: '{node}'}
   - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu, if the module is not found'}
   seen: 'plugin type="ipvlan" failed (add): failed to create ipvlan: operation not supported'
-  source: 'https://github.com/containernetworking/plugins/blob/main/plugins/main/ipvlan/ipvlan.go'
+  source: 'https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/ipvlan/ipvlan.go'
 - id: multus-failed-create-macvlan-cannot-assign-requested
   says: 'failed to create macvlan: cannot assign requested address'
   lasts: true
@@ -87,7 +87,7 @@ messages:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to name the bridge or bond as master in spec.config'}
   - {reads: 'ip -d link', on: '{node}'}
   seen: 'plugin type="macvlan" failed (add): failed to create macvlan: device or resource busy'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/macvlan/macvlan.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/macvlan/macvlan.go
 - id: multus-failed-create-macvlan-operation-not-supported
   says: 'failed to create macvlan: operation not supported'
   lasts: true
@@ -98,7 +98,7 @@ messages:
   - {changes: 'modprobe macvlan && echo macvlan >> /etc/modules-load.d/cni.conf', on: '{node}'}
   - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu, if the module is not found'}
   seen: 'plugin type="macvlan" failed (add): failed to create macvlan: operation not supported'
-  source: 'https://github.com/containernetworking/plugins/blob/main/plugins/main/macvlan/macvlan.go'
+  source: 'https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/macvlan/macvlan.go'
 - id: multus-failed-create-vlan-file-exists
   says: 'failed to create vlan: file exists'
   lasts: true
@@ -109,7 +109,7 @@ messages:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'once every node has the VLAN interface'}
   - {reads: 'ip -d link show type vlan', on: '{node}'}
   seen: 'plugin type="vlan" failed (add): failed to create vlan: file exists'
-  source: 'https://github.com/containernetworking/plugins/blob/main/plugins/main/vlan/vlan.go'
+  source: 'https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/vlan/vlan.go'
 - id: multus-failed-create-vlan-operation-not-supported
   says: 'failed to create vlan: operation not supported'
   lasts: true
@@ -119,7 +119,7 @@ messages:
   run:
   - {changes: 'modprobe 8021q && echo 8021q >> /etc/modules-load.d/cni.conf', on: '{node}'}
   seen: 'plugin type="vlan" failed (add): failed to create vlan: operation not supported'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/vlan/vlan.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/vlan/vlan.go
 - id: multus-failed-find-cluster-master-cni-plugin
   says: 'failed to find the cluster master CNI plugin'
   means: no configuration of a default network lies in /etc/cni/net.d of this node, so the Multus daemon has nothing to delegate to
@@ -129,7 +129,7 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the pod of the default network runs and writes to another folder'}
   - {reads: 'ls -l /etc/cni/net.d', on: '{node}'}
   seen: 'failed to create the configuration manager for the primary CNI plugin: failed to find the cluster master CNI plugin …'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/server/config/manager.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
 - id: multus-failed-lookup-master-link-not-found
   says: 'failed to lookup master "{master}": Link not found'
   means: 'the node has no network interface {master}, which the NetworkAttachmentDefinition names as master'
@@ -150,7 +150,7 @@ messages:
   - {changes: 'ip link set dev <master interface> mtu {mtu}', on: '{node}', if: 'if the switch and the other nodes carry {mtu}, until the next boot'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to lower mtu to {most} for all nodes'}
   seen: 'plugin type="macvlan" failed (add): invalid MTU 9000, must be [0, master MTU(1500)]'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/macvlan/macvlan.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/macvlan/macvlan.go
 - id: multus-invalid-vlan-id-must-between
   says: 'invalid VLAN ID {id} (must be between'
   lasts: true
@@ -160,7 +160,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'invalid VLAN ID 4097 (must be between 0 and 4095 inclusive)'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/vlan/vlan.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/vlan/vlan.go
 - id: multus-master-field-required-specifies-host-interface-name
   says: '"master" field is required. It specifies the host interface name'
   lasts: true
@@ -170,7 +170,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'plugin type="vlan" failed (add): "master" field is required. It specifies the host interface name to create the VLAN for'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/vlan/vlan.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/vlan/vlan.go
 - id: multus-no-default-route-interface-found
   says: 'no default route interface found'
   means: the NetworkAttachmentDefinition names no master interface, and the node has no default route to choose one by
@@ -179,7 +179,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'plugin type="macvlan" failed (add): no default route interface found'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/macvlan/macvlan.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/macvlan/macvlan.go
 - id: multus-plugin-type-macvlan-add-link-not-found
   says: 'plugin type="macvlan"{...}failed (add): Link not found'
   means: the node has no network interface with the name that master in the NetworkAttachmentDefinition gives
@@ -217,7 +217,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'plugin type="ipvlan" failed (add): unknown ipvlan mode: "bridge"'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/ipvlan/ipvlan.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/ipvlan/ipvlan.go
 - id: multus-unknown-macvlan-mode
   says: 'unknown macvlan mode'
   means: mode in the NetworkAttachmentDefinition is none that macvlan knows
@@ -226,4 +226,4 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'plugin type="macvlan" failed (add): unknown macvlan mode: "l2"'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/macvlan/macvlan.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/macvlan/macvlan.go

@@ -28,7 +28,7 @@ messages:
   - {changes: 'kubectl -n {nad_ns} apply -f <file>', if: 'from its manifest or a backup'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if a selector of the cluster is wrong'}
   seen: 'cannot find a network-attachment-definition (public-net) in namespace (rook-ceph): network-attachment-definitions.k8s.cni.cncf.io "public-net" not found'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/k8sclient.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-does-not-support-ecmp-default-route
   says: 'multus does not support ECMP for default-route'
   means: the annotation of the pod gives two default gateways of one address family for an interface
@@ -38,7 +38,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'multus does not support ECMP for default-route'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/types/conf.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/types/conf.go
 - id: multus-empty-subnet-network-attachment-definition
   says: 'empty subnet from network attachment definition'
   releases: 'rook <1.12.4'
@@ -68,7 +68,7 @@ messages:
   run:
   - {changes: 'kubectl apply -f <manifest of the installed multus>', if: 'if ClusterRole multus lacks the right'}
   seen: 'Multus: [rook-ceph/rook-ceph-osd-0-5c/11]: error setting the networks status: SetNetworkStatus: failed to update the pod'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/multus/multus.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/multus/multus.go
 - id: multus-find-ceph-network-status-canary-annotation
   says: 'failed to find ceph "{network}" network status in canary status annotation'
   means: 'the test pod of Rook started without its {network} interface, since Multus was not in charge on that node when the pod was made'
@@ -78,7 +78,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'once Multus runs and its file is the first on the node'}
   - {reads: 'ls /etc/cni/net.d', on: '{node}'}
   seen: 'failed to find ceph "public" network status in canary status annotation'
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/controller/network.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/network.go
 - id: multus-getcniconfig-getcniconfigfromfile-no-networks-found
   says: 'GetCNIConfig: err in GetCNIConfigFromFile: No networks found in'
   means: the NetworkAttachmentDefinition has an empty spec.config, and no file of that name lies on the node either
@@ -97,7 +97,7 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'or, to correct clusterNetwork and defaultNetworks of thick Multus'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'after that change, to restart every Multus pod'}
   seen: 'getNetDelegate: cannot find network: storage-net '
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/k8sclient.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-loaddelegatenetconf-error-unmarshalling-delegate
   says: 'LoadDelegateNetConf: error unmarshalling delegate config'
   means: spec.config of the NetworkAttachmentDefinition is not valid JSON
@@ -106,7 +106,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'LoadDelegateNetConf: error unmarshalling delegate config: invalid character ''}'' looking for beginning of object key string'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/types/conf.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/types/conf.go
 - id: multus-loaddelegatenetconflist-delegate
   says: 'LoadDelegateNetConfList: delegate must have the'
   means: spec.config of the NetworkAttachmentDefinition names no plugin
@@ -115,7 +115,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'LoadDelegateNetConfList: delegate must have the ''type'' or ''plugin'' field'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/types/conf.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/types/conf.go
 - id: multus-loaddelegatenetconflist-plugin-delegate-must-type
   says: 'LoadDelegateNetConfList: a plugin delegate must have the ''type'' field'
   means: 'the first plugin in the list of a NetworkAttachmentDefinition has no type'
@@ -124,7 +124,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'Multus: [rook-ceph/rook-ceph-osd-0]: error loading k8s delegates k8s args: LoadDelegateNetConfList: a plugin delegate must have the ''type'' field'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/types/conf.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/types/conf.go
 - id: multus-missing-network-name
   says: 'missing network name'
   means: spec.config of the NetworkAttachmentDefinition has no field name, which newer plugins need
@@ -133,7 +133,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'plugin type="macvlan" failed (add): missing network name'
-  source: https://github.com/containernetworking/cni/blob/main/pkg/skel/skel.go
+  source: https://github.com/containernetworking/cni/blob/v1.3.0/pkg/skel/skel.go
 - id: multus-more-than-one-default-network-specified
   says: more than one default network is specified
   lasts: true
@@ -143,7 +143,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'unless an operator owns it'}
   seen: 'tryLoadK8sPodDefaultNetwork: more than one default network is specified: net-a,net-b'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/k8sclient.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-namespace-isolation-enabled-annotation-violates
   says: 'namespace isolation enabled, annotation violates permission, pod is in namespace {pod_ns}'
   means: namespace isolation is on in Multus, and pods of {pod_ns} may not use a network of another namespace
@@ -153,13 +153,13 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'or, to add its namespace to globalNamespaces of thick Multus'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'after that change, to restart every Multus pod'}
   seen: 'GetNetworkDelegates: namespace isolation enabled, annotation violates permission, pod is in namespace rook-ceph but refers to target namespace default'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/k8sclient.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-no-matches-kind-networkattachmentdefinition
   says: 'no matches for kind "NetworkAttachmentDefinition"'
   means: the CRD of NetworkAttachmentDefinition is not installed, so Multus was not installed or was removed
   cure: Install Multus with its whole manifest or chart; it brings the CRD network-attachment-definitions.k8s.cni.cncf.io. Then create the networks again.
   seen: 'unable to recognize "nad.yaml": no matches for kind "NetworkAttachmentDefinition" in version "k8s.cni.cncf.io/v1"'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/deployments/multus-daemonset-thick.yml
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/deployments/multus-daemonset-thick.yml
 - id: multus-no-networks-found-etc-cni-multus-net
   says: 'No networks found in /etc/cni/multus/net.d'
   if: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.command has multus-daemon']
@@ -180,7 +180,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'parsePodNetworkObjectName: Failed to parse interface name: must be less than 15 chars and not contain ''/'' or spaces. interface name ''storage-network0'''
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/k8sclient.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-parse-pod-network-attachment-selection-annotation
   says: 'failed to parse pod Network Attachment Selection Annotation JSON format'
   means: the annotation k8s.v1.cni.cncf.io/networks begins like JSON but is not valid
@@ -190,7 +190,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'parsePodNetworkAnnotation: failed to parse pod Network Attachment Selection Annotation JSON format: invalid character'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/k8sclient.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-parsepodnetworkannotation-failed-mac
   says: 'parsePodNetworkAnnotation: failed to mac'
   lasts: true
@@ -201,7 +201,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'parsePodNetworkAnnotation: failed to mac: address 02:23:45: invalid MAC address'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/k8sclient.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-parsepodnetworkobjectname-invalid-network-object
   says: 'parsePodNetworkObjectName: Invalid network object (failed at ''/'')'
   means: 'a network in the annotation k8s.v1.cni.cncf.io/networks has more than one slash in its name'
@@ -231,7 +231,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'parsePodNetworkObjectName: Failed to parse: one or more items did not match comma-delimited format (must consist of lower case alphanumeric characters). Must start and end with an alphanumeric character), mismatch @ ''Public_Net'''
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/k8sclient.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-resource-unreasonably-small-1kbit
   says: 'resource is unreasonably small (< 1kbit)'
   means: 'an annotation of the pod limits its bandwidth to less than 1 kbit/s (kubernetes.io/ingress-bandwidth or egress-bandwidth)'
@@ -243,7 +243,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.annotations'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'failed to setup network for sandbox "3f0a": get cni namespace options: reading pod bandwidth annotations: resource is unreasonably small (< 1kbit)'
-  source: https://github.com/containerd/containerd/blob/release/2.3/internal/cri/bandwidth/utils.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/bandwidth/utils.go
 - id: multus-tryloadk8spoddefaultnetwork-failed-getting-delegate
   says: 'tryLoadK8sPodDefaultNetwork: failed getting the delegate'
   lasts: true
@@ -253,7 +253,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'unless an operator owns it'}
   seen: 'tryLoadK8sPodDefaultNetwork: failed getting the delegate: getKubernetesDelegate: cannot find a network-attachment-definition'
-  source: 'https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/k8sclient.go'
+  source: 'https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go'
 - id: multus-wrong-routes-format-nil
   says: 'wrong routes format: <nil>'
   releases: 'multus <4.1'

@@ -7,7 +7,7 @@ objects:
   run:
   - {changes: 'kubectl apply -f <manifest of multus>', if: 'without a chart'}
   - {changes: 'kubectl apply -f <file with the networks>', if: 'then'}
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/deployments/multus-daemonset-thick.yml
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/deployments/multus-daemonset-thick.yml
 - id: multus-object-configmap-multus-daemon-config
   object: ConfigMap multus-daemon-config
   made_by: the manifest multus-daemonset-thick.yml
@@ -15,7 +15,7 @@ objects:
   cure: 'Apply the thick manifest of the installed release again; the pods of kube-multus-ds then start by themselves.'
   run:
   - {disrupts: 'kubectl apply -f <multus-daemonset-thick.yml that was installed>', if: 'without a chart'}
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/deployments/multus-daemonset-thick.yml
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/deployments/multus-daemonset-thick.yml
 - id: multus-object-configmap-multus-cni-config
   object: ConfigMap multus-cni-config
   made_by: the manifest multus-daemonset.yml
@@ -23,7 +23,7 @@ objects:
   cure: 'Apply the thin manifest of the installed release again; the pods of kube-multus-ds then start by themselves.'
   run:
   - {disrupts: 'kubectl apply -f <multus-daemonset.yml that was installed>', if: 'without a chart'}
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/deployments/multus-daemonset.yml
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/deployments/multus-daemonset.yml
 - id: multus-object-serviceaccount-multus
   object: ServiceAccount multus
   made_by: the manifest or chart of Multus
@@ -32,7 +32,7 @@ objects:
   run:
   - {changes: 'kubectl apply -f <manifest of the installed multus>', if: 'without a chart'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'then, to restart every Multus pod'}
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/deployments/multus-daemonset-thick.yml
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/deployments/multus-daemonset-thick.yml
 - id: multus-object-clusterrole-multus
   object: ClusterRole multus
   made_by: the manifest or chart of Multus
@@ -40,7 +40,7 @@ objects:
   cure: 'Apply the manifest of the installed release again; nothing has to be restarted.'
   run:
   - {changes: 'kubectl apply -f <manifest of the installed multus>', if: 'without a chart'}
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/deployments/multus-daemonset-thick.yml
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/deployments/multus-daemonset-thick.yml
 - id: multus-object-clusterrolebinding-multus
   object: ClusterRoleBinding multus
   made_by: the manifest or chart of Multus
@@ -56,7 +56,7 @@ objects:
   cure: 'Apply doc/crds/whereabouts.cni.cncf.io_ippools.yaml of the installed release. Never delete it while pods run: all addresses would be given out a second time.'
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_ippools.yaml', if: 'with the release of whereabouts that runs'}
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/doc/crds/whereabouts.cni.cncf.io_ippools.yaml
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/doc/crds/whereabouts.cni.cncf.io_ippools.yaml
 - id: multus-object-customresourcedefinition-overlappingrangeipreservations-whereabouts-cni-cncf-io
   object: CustomResourceDefinition overlappingrangeipreservations.whereabouts.cni.cncf.io
   made_by: the manifests in doc/crds or the chart of whereabouts
@@ -64,7 +64,7 @@ objects:
   cure: 'Apply doc/crds/whereabouts.cni.cncf.io_overlappingrangeipreservations.yaml of the installed release.'
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_overlappingrangeipreservations.yaml', if: 'with the release of whereabouts that runs'}
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/doc/crds/whereabouts.cni.cncf.io_overlappingrangeipreservations.yaml
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/doc/crds/whereabouts.cni.cncf.io_overlappingrangeipreservations.yaml
 - id: multus-object-customresourcedefinition-nodeslicepools-whereabouts-cni-cncf-io
   object: CustomResourceDefinition nodeslicepools.whereabouts.cni.cncf.io
   made_by: the manifests in doc/crds or the chart of whereabouts, from 0.9 on
@@ -72,7 +72,7 @@ objects:
   cure: 'Apply doc/crds/whereabouts.cni.cncf.io_nodeslicepools.yaml of the installed release.'
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_nodeslicepools.yaml', if: 'with the release of whereabouts that runs'}
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/doc/crds/whereabouts.cni.cncf.io_nodeslicepools.yaml
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/doc/crds/whereabouts.cni.cncf.io_nodeslicepools.yaml
 - id: multus-object-configmap-whereabouts-config
   object: ConfigMap whereabouts-config
   made_by: the manifest or chart of whereabouts
@@ -80,7 +80,7 @@ objects:
   cure: 'Apply the manifest of the installed release again; the pods that wait for it then start by themselves.'
   run:
   - {changes: 'kubectl apply -f <manifest of the installed whereabouts>', if: 'without a chart'}
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/doc/crds/daemonset-install.yaml
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/doc/crds/daemonset-install.yaml
 - id: multus-object-serviceaccount-whereabouts
   object: ServiceAccount whereabouts
   made_by: the manifest or chart of whereabouts
@@ -89,7 +89,7 @@ objects:
   run:
   - {changes: 'kubectl apply -f <manifest of the installed whereabouts>', if: 'without a chart'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset whereabouts', if: 'then, to restart every whereabouts pod'}
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/doc/crds/daemonset-install.yaml
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/doc/crds/daemonset-install.yaml
 - id: multus-object-clusterrole-whereabouts-cni
   object: ClusterRole whereabouts-cni
   made_by: the manifest or chart of whereabouts
@@ -97,7 +97,7 @@ objects:
   cure: 'Apply the manifest of the installed release again; nothing has to be restarted.'
   run:
   - {changes: 'kubectl apply -f <manifest of the installed whereabouts>', if: 'without a chart'}
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/doc/crds/daemonset-install.yaml
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/doc/crds/daemonset-install.yaml
 - id: multus-object-configmap-kube-flannel-cfg
   object: ConfigMap kube-flannel-cfg
   made_by: the manifest or chart of Flannel
@@ -105,7 +105,7 @@ objects:
   cure: 'Apply the manifest of Flannel again with Network set to the pod range of the cluster.'
   run:
   - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart'}
-  source: https://github.com/flannel-io/flannel/blob/master/Documentation/kube-flannel.yml
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/Documentation/kube-flannel.yml
 - id: multus-object-serviceaccount-flannel
   object: ServiceAccount flannel
   made_by: the manifest or chart of Flannel, in namespace kube-flannel
@@ -113,7 +113,7 @@ objects:
   cure: 'Apply the manifest of Flannel again.'
   run:
   - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart'}
-  source: https://github.com/flannel-io/flannel/blob/master/Documentation/kube-flannel.yml
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/Documentation/kube-flannel.yml
 - id: multus-object-clusterrole-flannel
   object: ClusterRole flannel
   made_by: the manifest or chart of Flannel
@@ -121,7 +121,7 @@ objects:
   cure: 'Apply the manifest of Flannel again; its ClusterRoleBinding must name the namespace in which Flannel runs.'
   run:
   - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart'}
-  source: https://github.com/flannel-io/flannel/blob/master/Documentation/kube-flannel.yml
+  source: https://github.com/flannel-io/flannel/blob/v0.28.9/Documentation/kube-flannel.yml
 - id: multus-object-configmap-calico-config
   object: ConfigMap calico-config
   made_by: the manifest calico.yaml (not where the Tigera operator installs Calico)
@@ -129,7 +129,7 @@ objects:
   cure: 'Apply calico.yaml of the installed release again.'
   run:
   - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'with the release that runs'}
-  source: https://github.com/projectcalico/calico/blob/master/manifests/calico.yaml
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/manifests/calico.yaml
 - id: multus-object-serviceaccount-calico-node
   object: ServiceAccount calico-node
   made_by: the manifest calico.yaml or the Tigera operator
@@ -138,7 +138,7 @@ objects:
   run:
   - {disrupts: 'kubectl -n tigera-operator rollout restart deployment tigera-operator', if: 'with the Tigera operator'}
   - {changes: 'kubectl apply -f <calico.yaml of the installed release with your settings>', if: 'without it'}
-  source: https://github.com/projectcalico/calico/blob/master/manifests/calico.yaml
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/manifests/calico.yaml
 - id: multus-object-serviceaccount-calico-cni-plugin
   object: ServiceAccount calico-cni-plugin
   made_by: the manifest calico.yaml or the Tigera operator
@@ -147,7 +147,7 @@ objects:
   run:
   - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'with the release that runs'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset calico-node', if: 'then, to restart every calico-node pod'}
-  source: https://github.com/projectcalico/calico/blob/master/manifests/calico.yaml
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/manifests/calico.yaml
 - id: multus-object-clusterrole-calico-cni-plugin
   object: ClusterRole calico-cni-plugin
   made_by: the manifest calico.yaml or the Tigera operator
@@ -155,7 +155,7 @@ objects:
   cure: 'Apply the whole calico.yaml of the installed release, not only new images.'
   run:
   - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'with the release that runs'}
-  source: https://github.com/projectcalico/calico/blob/master/manifests/calico.yaml
+  source: https://github.com/projectcalico/calico/blob/v3.32.1/manifests/calico.yaml
 - id: multus-object-configmap-cilium-config
   object: ConfigMap cilium-config
   made_by: the chart of Cilium

@@ -7,7 +7,7 @@ messages:
   run:
   - {changes: 'modprobe ifb && echo ifb >> /etc/modules-load.d/cni.conf', on: '{node}'}
   seen: 'plugin type="bandwidth" failed (add): adding link: operation not supported'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/meta/bandwidth/ifb_creator.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/bandwidth/ifb_creator.go
 - id: multus-already-exists-but-not-bridge
   says: '"{bridge}" already exists but is not a bridge'
   means: 'the node has an interface {bridge} of another kind, so the bridge plugin cannot use it'
@@ -16,7 +16,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'failed to create bridge "br0": "br0" already exists but is not a bridge'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/bridge/bridge.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
 - id: multus-already-ip-address-different
   says: '"{bridge}" already has an IP address different from'
   means: 'bridge {bridge} of this node still has the address of an older pod range'
@@ -29,14 +29,14 @@ messages:
   - {changes: 'kubectl uncordon {node}', if: 'then'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noout', if: 'once its OSDs are up again'}
   seen: 'plugin type="bridge" failed (add): failed to set bridge addr: "cni0" already has an IP address different from 10.244.2.1/24'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/bridge/bridge.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
 - id: multus-another-app-currently-holding-xtables-lock
   says: 'Another app is currently holding the xtables lock'
   weak: true
   means: 'another program holds the lock of iptables for long, mostly kube-proxy with very many Services or a firewall that rewrites its rules all the time'
   cure: 'It is tried again, so a single message is harmless. If pods wait long for their network, stop the program that rewrites rules, or let kube-proxy use the mode nftables.'
   seen: 'running [/usr/sbin/iptables -t nat -N CNI-DN-0a1 --wait]: exit status 4: Another app is currently holding the xtables lock. Perhaps you want to use the -w option?'
-  source: https://github.com/containernetworking/plugins/blob/main/pkg/ip/ipmasq_iptables_linux.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/ipmasq_iptables_linux.go
 - id: multus-backend-requested-but-configuration-contains
   says: 'backend was requested but configuration contains'
   lasts: true
@@ -46,7 +46,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if portmap is part of this definition'}
   seen: 'nftables backend was requested but configuration contains iptables-specific options [markMasqBit]'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/meta/portmap/main.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/portmap/main.go
 - id: multus-bonding-requires-least-two-links-we
   says: bonding requires at least two links, we have
   lasts: true
@@ -62,7 +62,7 @@ messages:
   means: the interface of the pod on the bridge did not come up within three seconds
   cure: 'Wait: the kubelet tries again, and the pod comes up after some tries. If every pod of this node takes minutes, look at the load of the node.'
   seen: 'plugin type="flannel" failed (add): failed to delegate add: bridge port in error state: lower-layer-down'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/bridge/bridge.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
 - id: multus-cannot-set-hairpin-mode-promiscuous-same-time
   says: 'cannot set hairpin mode and promiscuous mode at the same time'
   means: 'the bridge network has both hairpinMode and promiscMode, which exclude each other'
@@ -71,7 +71,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'plugin type="bridge" name="storage" failed (add): cannot set hairpin mode and promiscuous mode at the same time'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/bridge/bridge.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
 - id: multus-container-veth-name-provided-already-exists
   says:
   - 'container veth name provided ({iface}) already exists'
@@ -85,7 +85,7 @@ messages:
   seen:
   - 'plugin type="bridge" failed (add): container veth name provided (eth0) already exists'
   - 'plugin type="bridge" failed (add): container veth name ("eth0") peer provided ("veth3f1c02ab") already exists'
-  source: https://github.com/containernetworking/plugins/blob/main/pkg/ip/link_linux.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/link_linux.go
 - id: multus-could-not-add-ip-address-permission-denied
   says: 'could not add IP address {ip} to "{bridge}": permission denied'
   means: 'IPv6 is switched off in the kernel of this node, but bridge {bridge} shall get the IPv6 address {ip}'
@@ -106,7 +106,7 @@ messages:
   - {changes: 'modprobe bridge', on: '{node}'}
   - {reads: 'uname -r; ls /lib/modules', on: '{node}'}
   seen: 'failed to create bridge "cni0": could not add "cni0": operation not supported'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/bridge/bridge.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
 - id: multus-could-not-fetch-generation-id-permission-denied
   says: 'Could not fetch rule set generation id: Permission denied'
   lasts: true
@@ -116,7 +116,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'unless a chart or an operator owns it'}
   seen: 'iptables v1.8.11 (nf_tables): Could not fetch rule set generation id: Permission denied (you must be root)'
-  source: https://github.com/containernetworking/plugins/blob/main/pkg/ip/ipmasq_iptables_linux.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/ipmasq_iptables_linux.go
 - id: multus-could-not-fetch-rule-set-generation-id
   says: 'Could not fetch rule set generation id: Invalid argument'
   lasts: true
@@ -127,7 +127,7 @@ messages:
   - {changes: 'modprobe nf_tables', on: '{node}'}
   - {reads: 'uname -r; ls /lib/modules', on: '{node}'}
   seen: 'plugin type="portmap" failed (add): running [/usr/sbin/iptables -t nat -C CNI-HOSTPORT-DNAT --wait]: exit status 3: iptables v1.8.10 (nf_tables): Could not fetch rule set generation id: Invalid argument'
-  source: https://github.com/containernetworking/plugins/blob/main/pkg/ip/ipmasq_iptables_linux.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/ipmasq_iptables_linux.go
 - id: multus-dadfailed-state
   says: 'in DADFAILED state'
   means: another machine in this network already uses the IPv6 address that the pod was given
@@ -137,7 +137,7 @@ messages:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once the address is excluded'}
   seen: 'link net1 has address fd00:20::5 in DADFAILED state'
-  source: https://github.com/containernetworking/plugins/blob/main/pkg/ip/addr_linux.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/addr_linux.go
 - id: multus-duplicated-sysctl-keys-not-allowed
   says: 'duplicated sysctl keys are not allowed'
   means: 'the tuning part of the NetworkAttachmentDefinition names the same kernel setting twice'
@@ -187,7 +187,7 @@ messages:
   cure: 'Lower maxPods of the kubelet of this node below 1000, and move pods to other nodes.'
   look: ['Node status.capacity.pods']
   seen: 'plugin type="bridge" failed (add): failed to connect "veth1f2e" to bridge cni0: exchange full'
-  source: 'https://github.com/containernetworking/plugins/blob/main/plugins/main/bridge/bridge.go'
+  source: 'https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go'
 - id: multus-failed-find-bridge
   says: 'failed to find bridge {bridge}'
   lasts: true
@@ -208,7 +208,7 @@ messages:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   - {reads: 'ip -br link', on: '{node}'}
   seen: 'plugin type="host-device" failed (add): failed to find host device: failed to find "ens2f1": Link not found'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/host-device/host-device.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/host-device/host-device.go
 - id: multus-failed-locate-iptables
   says: 'failed to locate iptables:'
   lasts: true
@@ -219,7 +219,7 @@ messages:
   - {changes: 'apt-get install iptables', on: '{node}', if: 'on Debian and Ubuntu'}
   - {changes: 'dnf install iptables-nft', on: '{node}', if: 'on RHEL 9 and its kin'}
   seen: 'plugin type="bridge" failed (add): failed to locate iptables: exec: "iptables": executable file not found in $PATH'
-  source: https://github.com/containernetworking/plugins/blob/main/pkg/ip/ipmasq_iptables_linux.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/ipmasq_iptables_linux.go
 - id: multus-failed-move-tempns-invalid-argument
   says: 'failed to move "{device}" to tempNS: invalid argument'
   means: 'the NetworkAttachmentDefinition shall move {device} into the pod, but the kernel never moves a bond or a bridge away from the host'
@@ -256,7 +256,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'interface needs to be set for ingress policy "same-bridge", make sure to chain "firewall" plugin with "bridge"'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/meta/firewall/ingresspolicy.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/firewall/ingresspolicy.go
 - id: multus-invalid-net-sysctl-key
   says: 'invalid net sysctl key: "{key}"'
   means: 'the plugin tuning shall set the kernel setting {key}, and it may change only those below net'
@@ -272,7 +272,7 @@ messages:
   means: 'the node could not finish the check whether the IPv6 address of {iface} is free, mostly because the network sends its own packets back'
   cure: 'Look for a loop or a mirror port on the switch, for bond members that repeat multicast, and for a second host with the same address. With addresses that are surely unique, set net.ipv6.conf.default.accept_dad=0 by the plugin tuning.'
   seen: 'failed to settle addresses for "net1": link net1 still has tentative addresses after 10 seconds'
-  source: https://github.com/containernetworking/plugins/blob/main/pkg/ip/addr_linux.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/addr_linux.go
 - id: multus-missing-prevresult-earlier-plugin
   says: 'missing prevResult from earlier plugin'
   means: 'the network consists of the plugin firewall alone, which only adds rules for an interface that another plugin made'
@@ -291,7 +291,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'error adding container to network "web": plugin type="portmap" failed (add): must be called as chained plugin'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/meta/portmap/main.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/portmap/main.go
 - id: multus-neither-iptables-nor-ip6tables-usable
   says: 'neither iptables nor ip6tables is usable'
   means: the plugin portmap finds no working iptables on this node
@@ -301,7 +301,7 @@ messages:
   - {changes: 'modprobe -a ip_tables nf_tables', on: '{node}', if: 'if iptables is installed'}
   - {reads: 'iptables --version', on: '{node}'}
   seen: 'plugin type="portmap" failed (add): neither iptables nor ip6tables is usable'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/meta/portmap/portmap_iptables.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/portmap/portmap_iptables.go
 - id: multus-no-net-directory-under-pci-device
   says: 'no net directory under pci device {pci}'
   lasts: true
@@ -310,7 +310,7 @@ messages:
   run:
   - {reads: 'lspci -k -s {pci}', on: '{node}'}
   seen: 'failed to find host device: no net directory under pci device 0000:3b:02.1'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/host-device/host-device.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/host-device/host-device.go
 - id: multus-open-iptables-exec-executable-file-not-found
   says: 'failed to open iptables: exec: "iptables": executable file not found'
   lasts: true
@@ -330,7 +330,7 @@ messages:
   run:
   - {changes: 'modprobe sch_tbf', on: '{node}'}
   seen: 'plugin type="bandwidth" failed (add): create qdisc: no such file or directory'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/meta/bandwidth/ifb_creator.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/bandwidth/ifb_creator.go
 - id: multus-plugin-type-tuning-open-proc-sys-no-such
   says: 'plugin type="tuning"{...}open /proc/sys/{path}: no such file or directory'
   means: 'the NetworkAttachmentDefinition sets the kernel setting {path}, which the kernel of this node does not have'
@@ -384,4 +384,4 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'Sysctl net.core.somaxconn is not allowed. Only the following sysctls are allowed: [^net.ipv4.conf.IFNAME.arp_filter$]'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/meta/tuning/tuning.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/tuning/tuning.go

@@ -84,7 +84,7 @@ messages:
   run:
   - {reads: 'uptime; grep -H . /proc/pressure/cpu /proc/pressure/io', on: '{node}'}
   seen: 'Error: create container timeout'
-  source: https://github.com/cri-o/cri-o/blob/release-1.36/internal/oci/runtime_oci.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/oci/runtime_oci.go
 - id: multus-create-network-namespace-sandbox-no-space-left
   says: 'failed to create network namespace for sandbox {...}: no space left on device'
   lasts: true
@@ -94,7 +94,7 @@ messages:
   - {changes: 'sysctl -w user.max_net_namespaces=<higher number>', on: '{node}', if: 'if /run has room, until the next boot'}
   - {reads: 'df -h /run; df -i /run; grep -H . /proc/sys/user/max_*_namespaces', on: '{node}'}
   seen: 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to create network namespace for sandbox "3f0a": failed to setup netns: failed to create namespace: no space left on device'
-  source: https://github.com/containerd/containerd/blob/release/2.3/internal/cri/server/sandbox_run.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/sandbox_run.go
 - id: multus-create-pod-sandbox-pull-image
   says: 'Failed to create pod sandbox: rpc error: {...}desc = failed to pull image "{image}"'
   means: 'the node cannot fetch the small "pause" image {image} that every pod needs'
@@ -104,7 +104,7 @@ messages:
   - {changes: 'ctr -n k8s.io images import <archive of {image}>', on: '{node}', if: 'without internet, and likewise on every node'}
   - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'if you set another sandbox image in the configuration'}
   seen: 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to pull image "registry.k8s.io/pause:3.10.1": failed to pull and unpack image'
-  source: https://github.com/containerd/containerd/blob/release/2.3/internal/cri/server/sandbox_run.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/sandbox_run.go
 - id: multus-delegate-cni-version-while-top-level
   says: 'delegate cni version is {delegate} while top level cni version is'
   means: 'the default network is configured for CNI version {delegate}, older than the one that Multus is set to'
@@ -114,21 +114,21 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'then, to restart every Multus pod'}
   seen: 'failed to load the primary CNI configuration as a multus delegate with error ''delegate cni version is 0.3.1 while top level cni version is 1.0.0'''
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/server/config/generator.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/generator.go
 - id: multus-error-adding-container-network
   says: 'error adding container to network "{network}"'
   weak: true
   means: 'the plugin of network {network} failed; its reason stands behind this text'
   cure: 'Read what follows the last colon and look at the NetworkAttachmentDefinition {network}: type, master, ipam. Waiting pods are retried by themselves after the cure.'
   seen: 'error adding container to network "public-net"'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/multus/multus.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/multus/multus.go
 - id: multus-error-adding-pod-cni-network
   says: 'error adding pod {pod} to CNI network "{network}"'
   weak: true
   means: 'the plugin of network {network} failed; its reason stands behind this text'
   cure: 'Read what follows the last colon: it names the plugin that failed and why. Waiting pods are retried by themselves after the cure.'
   seen: 'failed to create pod network sandbox k8s_rook-ceph-osd-1(3f0a): error adding pod rook-ceph_rook-ceph-osd-1 to CNI network "multus-cni-network"'
-  source: https://github.com/cri-o/cri-o/blob/release-1.36/vendor/github.com/cri-o/ocicni/pkg/ocicni/ocicni.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/vendor/github.com/cri-o/ocicni/pkg/ocicni/ocicni.go
 - id: multus-error-setting-networks-status-pod-already-deleted
   says: 'error setting the networks status, pod was already deleted'
   releases: 'multus <4.2'
@@ -144,7 +144,7 @@ messages:
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'if {api} is an old address'}
   seen: 'error waiting for pod: Get "https://10.96.0.1:443/api/v1/namespaces/default/pods/web-0?timeout=1m0s": dial tcp 10.96.0.1:443: i/o timeout'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/multus/multus.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/multus/multus.go
 - id: multus-exec-cp-executable-file-not-found
   says: 'exec: "cp": executable file not found'
   means: the image of Multus 4 has no shell tools, but the init container of the older manifest calls cp
@@ -164,7 +164,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'if the message stays after two minutes'}
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'and with it'}
   seen: 'Multus: [rook-ceph/rook-ceph-mon-a-0/1111]: expected pod UID "1111" but got "2222" from Kube API'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/multus/multus.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/multus/multus.go
 - id: multus-failed-complete-ceph-network-canary-job
   says: 'failed to complete ceph "{network}" network canary job'
   means: 'the pod with which Rook tests the {network} network did not come up: its interface could not be made, or no node would take it'
@@ -173,7 +173,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the network cannot be tested, to write spec.network.addressRanges.{network}'}
   seen: 'failed to discover network CIDRs for multus: failed to complete ceph "public" network canary job'
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/controller/network.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/network.go
 - id: multus-failed-connect-ovsdb
   says: failed to connect to ovsdb
   means: 'the plugin ovs finds no Open vSwitch on this node: it does not run, or its socket lies elsewhere'
@@ -207,8 +207,8 @@ messages:
   - 'failed to destroy network for sandbox "5f2c"'
   - 'network teardown failed for pod sandbox k8s_web-0(3f0a): error removing pod default_web-0 from CNI network "multus-cni-network"'
   source:
-  - https://github.com/containerd/containerd/blob/main/internal/cri/server/sandbox_stop.go
-  - https://github.com/cri-o/cri-o/blob/release-1.36/vendor/github.com/cri-o/ocicni/pkg/ocicni/ocicni.go
+  - https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/sandbox_stop.go
+  - https://github.com/cri-o/cri-o/blob/v1.36.3/vendor/github.com/cri-o/ocicni/pkg/ocicni/ocicni.go
 - id: multus-failed-find-any-pem-data-certificate-input
   says: 'failed to find any PEM data in certificate input'
   in: [kube-multus, multus]
@@ -228,7 +228,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once the first file is corrected'}
   - {reads: 'ls /etc/cni/net.d; grep -HE ''ipam|clusterNetwork'' /etc/cni/net.d/*.conf*', on: '{node}'}
   seen: 'failed to setup network for sandbox "3f0a": failed to find network info for sandbox "3f0a"'
-  source: https://github.com/containerd/containerd/blob/main/internal/cri/server/sandbox_run.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/sandbox_run.go
 - id: multus-failed-find-network-info-sandbox-in-4-2
   says: 'failed to find network info for sandbox'
   releases: 'multus =4.2.0'
@@ -244,7 +244,7 @@ messages:
   - {changes: 'curl -fsSL https://github.com/containernetworking/plugins/releases/download/<release>/cni-plugins-linux-<arch>-<release>.tgz | tar -xz -C /opt/cni/bin ./{plugin}', on: '{node}', if: 'for a reference plugin, in the release of the other nodes'}
   - {disrupts: 'kubectl delete pod -A -l app=whereabouts --field-selector spec.nodeName={node}', if: 'if it is whereabouts, which its pod copies when it starts'}
   seen: 'error adding container to network "public-net": failed to find plugin "macvlan" in path [/opt/cni/bin /opt/cni/bin]'
-  source: https://github.com/containernetworking/cni/blob/main/pkg/invoke/find.go
+  source: https://github.com/containernetworking/cni/blob/v1.3.0/pkg/invoke/find.go
 - id: multus-failed-find-plugin-path-talos-brings-only
   says: 'failed to find plugin "{plugin}" in path'
   if: ['Node status.nodeInfo.osImage has Talos']
@@ -264,7 +264,7 @@ messages:
   - {changes: 'sysctl -w user.max_net_namespaces=<higher number>', on: '{node}', if: 'if /run has room, until the next boot'}
   - {reads: 'df -h /run; df -i /run; grep -H . /proc/sys/user/max_*_namespaces', on: '{node}'}
   seen: 'failed to pin namespaces [uts ipc net]: [pinns:e]: Failed to unshare namespaces: No space left on device'
-  source: https://github.com/cri-o/cri-o/blob/release-1.36/internal/config/nsmgr/nsmgr_linux.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/config/nsmgr/nsmgr_linux.go
 - id: multus-find-plugin-path-var-lib-rancher-k3s
   says: 'failed to find plugin "{plugin}" in path [/var/lib/rancher/k3s/'
   lasts: true
@@ -285,7 +285,7 @@ messages:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod of the network plugin on {node}>', if: 'if the file is missing'}
   - {reads: 'ls -l /opt/cni/bin; file /opt/cni/bin/*', on: '{node}'}
   seen: 'failed to setup network for sandbox "0a1b": fork/exec /opt/cni/bin/multus-shim: no such file or directory'
-  source: https://github.com/containernetworking/cni/blob/main/pkg/invoke/raw_exec.go
+  source: https://github.com/containernetworking/cni/blob/v1.3.0/pkg/invoke/raw_exec.go
 - id: multus-fork-exec-permission-denied
   says: 'fork/exec {plugin}: permission denied'
   lasts: true
@@ -313,7 +313,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
   seen: 'getKubernetesDelegate: failed to get a ResourceClient instance: getKubeletClient: error getting grpc client'
-  source: 'https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/k8sclient.go'
+  source: 'https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go'
 - id: multus-getpodresources-failed-list-pod-resources
   says: 'getPodResources: failed to list pod resources'
   means: the kubelet of this node does not tell Multus which devices it gave to the pod
@@ -352,7 +352,7 @@ messages:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if that hangs, before the node is rebooted'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
   seen: 'Error: failed to generate container "3f0a" spec: failed to generate spec: failed to stat "/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount": stat /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: input/output error'
-  source: https://github.com/containerd/containerd/blob/release/2.3/internal/cri/opts/spec_linux_opts.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/opts/spec_linux_opts.go
 - id: multus-load-netconf-unexpected-end-json-input
   says: 'Multus: failed to load netconf: unexpected end of JSON input'
   releases: 'multus <4.0'
@@ -372,7 +372,7 @@ messages:
   - {disrupts: 'kubectl -n <namespace> delete pod <its pod on {node}>', if: 'if it is that of the default network'}
   - {reads: 'ls -l /opt/cni/bin', on: '{node}'}
   seen: 'netplugin failed but error parsing its diagnostic message "": unexpected end of JSON input'
-  source: https://github.com/containernetworking/cni/blob/main/pkg/invoke/raw_exec.go
+  source: https://github.com/containernetworking/cni/blob/v1.3.0/pkg/invoke/raw_exec.go
 - id: multus-no-type-perhaps-supposed-conflist
   says: 'no ''type''; perhaps this is supposed to be a .conflist?'
   lasts: true
@@ -382,7 +382,7 @@ messages:
   - {changes: 'mv -n <file>.conf <file>.conflist', on: '{node}', if: 'with the file that the message names'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to write the configuration into spec.config'}
   seen: 'error loading CNI config file /etc/cni/multus/net.d/20-storage.conf: no ''type''; perhaps this is supposed to be a .conflist?'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/k8sclient/k8sclient.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-no-web-server-network-info
   says: no web server network info
   means: the first test pod of Rook runs without the Multus interfaces that it asked for
@@ -436,7 +436,7 @@ messages:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'then, to restart every Multus pod'}
   seen: 'cannot specify /host/etc/cni/net.d/00-multus.conf to prevent recursive config load'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/server/config/manager.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
 - id: multus-reading-container-probably-exited-json-message-eof
   says: 'error reading container (probably exited) json message: EOF'
   weak: true
@@ -446,7 +446,7 @@ messages:
   - {disrupts: 'systemctl restart crio', on: '{node}', if: 'if conmon or runc were exchanged by an update'}
   - {reads: 'journalctl --since -1h | grep -iE ''conmon|out of memory|fork'' | tail -n 40', on: '{node}'}
   seen: 'Error: error reading container (probably exited) json message: EOF'
-  source: https://github.com/cri-o/cri-o/blob/release-1.36/internal/oci/runtime_oci.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/oci/runtime_oci.go
 - id: multus-relabel-failed-read-only-file-system
   says: 'relabel "{path}" with "{label}" failed: {...}read-only file system'
   lasts: true
@@ -456,7 +456,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once Ceph is well, together with all other pods of the node that use the volume'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the volume shall be read-only, to set readOnly'}
   seen: 'Error: failed to generate container "3f0a" spec: failed to generate spec: relabel "/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount" with "system_u:object_r:container_file_t:s0:c1,c2" failed: lsetxattr /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: read-only file system'
-  source: https://github.com/containerd/containerd/blob/release/2.3/internal/cri/opts/spec_linux_opts.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/opts/spec_linux_opts.go
 - id: multus-relabel-failed-read-only-file-volume-become-node
   says: 'relabel failed {path}: {...}read-only file system'
   lasts: true
@@ -466,7 +466,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once Ceph is well, together with all other pods of the node that use the volume'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the volume shall be read-only, to set readOnly'}
   seen: 'Error: relabel failed /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: lsetxattr(label=system_u:object_r:container_file_t:s0:c1,c2) /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: read-only file system'
-  source: https://github.com/cri-o/cri-o/blob/release-1.36/server/label_linux.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/server/label_linux.go
 - id: multus-remove-volatile-sandbox-root-directory-device
   says: 'failed to remove volatile sandbox root directory {...}: device or resource busy'
   lasts: true
@@ -475,7 +475,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n <namespace> edit daemonset <name>', if: 'for the agent that mounts / or /run, to set mountPropagation'}
   seen: 'failed to remove volatile sandbox root directory "/run/containerd/io.containerd.grpc.v1.cri/sandboxes/3f0a": unlinkat /run/containerd/io.containerd.grpc.v1.cri/sandboxes/3f0a/shm: device or resource busy'
-  source: https://github.com/containerd/containerd/blob/release/2.3/internal/cri/server/podsandbox/sandbox_delete.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/podsandbox/sandbox_delete.go
 - id: multus-sandbox-container-not-running
   says: 'sandbox container "{id}" is not running'
   restart_cures: true
@@ -485,7 +485,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'if no new sandbox comes within some minutes'}
   - {reads: 'dmesg -T | grep -i ''killed process''', on: '{node}'}
   seen: 'Error: sandbox container "3f0a" is not running'
-  source: https://github.com/containerd/containerd/blob/release/2.3/internal/cri/server/container_create.go
+  source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/container_create.go
 - id: multus-savescratchnetconf-failed-no-space-left-device
   says: 'saveScratchNetConf: failed to {...}: no space left on device'
   lasts: true
@@ -512,7 +512,7 @@ messages:
   means: 'CRI-O on this node was restarted while the pod waited for the network plugin, which had not started'
   cure: 'Bring the pod of the default network on this node to Running. The kubelet then tries the waiting pods again by itself.'
   seen: 'Failed to create pod sandbox: rpc error: code = Unknown desc = server shutdown before CNI plugin was ready: No CNI configuration file'
-  source: https://github.com/cri-o/cri-o/blob/release-1.36/server/sandbox_network.go
+  source: https://github.com/cri-o/cri-o/blob/v1.36.3/server/sandbox_network.go
 - id: multus-table-incompatible-use-nft-tool
   says: 'table `{table}'' is incompatible, use ''nft'' tool'
   lasts: true
@@ -556,7 +556,7 @@ messages:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if the network has no range of IPv6'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'and to write the same into spec.network.addressRanges'}
   seen: 'unable to find any IPv6 address in networks ''fd00:20::/64'' interfaces '''''
-  source: https://github.com/rook/rook/blob/master/Documentation/CRDs/Cluster/network-providers.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/network-providers.md
 - id: multus-unsupported-cni-result-version
   says: 'unsupported CNI result version'
   means: the plugin answers in a CNI version that Multus or the container runtime does not know yet
@@ -565,7 +565,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to lower cniVersion instead of upgrading'}
   seen: 'unsupported CNI result version "1.1.0"'
-  source: https://github.com/containernetworking/cni/blob/main/pkg/types/internal/create.go
+  source: https://github.com/containernetworking/cni/blob/v1.3.0/pkg/types/internal/create.go
 - id: multus-user-system-serviceaccount-multus-cannot-api-group
   says: 'User "system:serviceaccount:{sa_ns}:multus" cannot {...} in API group'
   means: the ClusterRoleBinding multus does not give the service account in namespace {sa_ns} its rights, often because two installations fight over it
@@ -583,4 +583,4 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}'}
   seen: 'validateIfName: interface name net1 already exists'
-  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/pkg/multus/multus.go
+  source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/multus/multus.go

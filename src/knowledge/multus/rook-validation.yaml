@@ -6,7 +6,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} exec deploy/rook-ceph-operator -- rook multus validation cleanup --namespace {object_ns}', if: 'with the namespace of the test'}
   seen: 'failed to create validation test config object [&ConfigMap{...}]: configmaps "multus-validation-test-owner" already exists'
-  source: https://github.com/rook/rook/blob/master/pkg/daemon/multus/resources.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/multus/resources.go
 - id: multus-host-checker-pods-not-yet-running
   says: 'host checker pods are not yet ''Running'''
   lasts: true
@@ -24,20 +24,20 @@ messages:
   means: 'no node fits the placement that the configuration of the Multus test gives for {type}'
   cure: 'Correct nodeSelector and tolerations of nodeTypes.{type} in the configuration of the test: labels must be those of the storage nodes, and each of their taints needs a toleration.'
   seen: 'expected number of image pull pods not yet ready: image pull daemonset for node type "storage-nodes" expects zero scheduled pods'
-  source: https://github.com/rook/rook/blob/master/pkg/daemon/multus/resources.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/multus/resources.go
 - id: multus-image-pull-pods-not-yet-running
   says: 'image pull pods are not yet ''Running'''
   means: the nodes cannot get or start the image nginx-unprivileged, with which the Multus test of Rook works
   cure: Copy the image into a registry that the nodes reach and name it with --nginx-image (nginxImage in the configuration of the test). This is no fault of Multus.
   seen: 'multus validation test timed out: all 3 image pull pods are not yet ''Running'': found 0'
-  source: https://github.com/rook/rook/blob/master/pkg/daemon/multus/validation.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/multus/validation.go
 - id: multus-node-types-must-not-overlap-type
   says: 'node types must not overlap: node type "{one}" has overlap with node type "{other}"'
   lasts: true
   means: 'a node belongs to both {one} and {other} in the configuration of the Multus test'
   cure: Choose nodeSelector and tolerations of the two types so that each node fits only one of them.
   seen: 'node types must not overlap: node type "storage" has overlap with node type "worker"'
-  source: https://github.com/rook/rook/blob/master/pkg/daemon/multus/resources.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/multus/resources.go
 - id: multus-number-ready-clients
   says: 'number of ''Ready'' clients'
   lasts: true
@@ -45,4 +45,4 @@ messages:
   cure: If only the clients on the node of the web server get ready, allow promiscuous mode, forged transmits and several MAC addresses per port on switches and hypervisors, and open the firewall between the nodes. If those too fail, look at range and VLAN of the NetworkAttachmentDefinition. Do not install a CephCluster before the test succeeds.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'multus validation test failed: multus validation test timed out: number of ''Ready'' clients [9] is not the number expected [27]'
-  source: https://github.com/rook/rook/blob/master/pkg/daemon/multus/validation.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/multus/validation.go

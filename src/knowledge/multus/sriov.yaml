@@ -80,7 +80,7 @@ messages:
   - {changes: 'kubectl -n <namespace of the operator> edit sriovnetworks.sriovnetwork.openshift.io {nad}', if: 'if an SriovNetwork made the definition'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'otherwise'}
   seen: 'SRIOV-CNI failed to load netconf: LoadConf(): invalid link_state value: up'
-  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/master/pkg/config/config.go
+  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/v2.10.0/pkg/config/config.go
 - id: multus-loadconf-non-zero-vlan-id-must-configured
   says: 'LoadConf(): non-zero vlan id must be configured to set vlan'
   lasts: true
@@ -91,7 +91,7 @@ messages:
   - {changes: 'kubectl -n <namespace of the operator> edit sriovnetworks.sriovnetwork.openshift.io {nad}', if: 'if an SriovNetwork made the definition'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'otherwise'}
   seen: 'SRIOV-CNI failed to load netconf: LoadConf(): non-zero vlan id must be configured to set vlan QoS to a non-zero value'
-  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/master/pkg/config/config.go
+  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/v2.10.0/pkg/config/config.go
 - id: multus-loadconf-vlan-id-invalid-value-must-range
   says: 'LoadConf(): vlan id {id} invalid: value must be in the range'
   means: 'the SR-IOV network asks for VLAN {id}, and only 0 to 4094 exist'
@@ -101,7 +101,7 @@ messages:
   - {changes: 'kubectl -n <namespace of the operator> edit sriovnetworks.sriovnetwork.openshift.io {nad}', if: 'if an SriovNetwork made the definition'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'otherwise'}
   seen: 'SRIOV-CNI failed to load netconf: LoadConf(): vlan id 4095 invalid: value must be in the range 0-4094'
-  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/master/pkg/config/config.go
+  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/v2.10.0/pkg/config/config.go
 - id: multus-no-devices-device-pool-skipping-creating-resource
   says: 'no devices in device pool, skipping creating resource server for {resource}'
   lasts: true
@@ -132,7 +132,7 @@ messages:
   run:
   - {reads: 'cat /var/lib/cni/sriov/pci/{pci}', on: '{node}'}
   seen: 'SRIOV-CNI failed to load netconf: pci address 0000:3b:02.1 is already allocated'
-  source: 'https://github.com/k8snetworkplumbingwg/sriov-cni/blob/master/pkg/config/config.go'
+  source: 'https://github.com/k8snetworkplumbingwg/sriov-cni/blob/v2.10.0/pkg/config/config.go'
 - id: multus-rdma-subsystem-namespace-awareness-mode-set-shared
   says: RDMA subsystem namespace awareness mode is set to shared
   lasts: true
@@ -153,7 +153,7 @@ messages:
   - {disrupts: 'kubectl -n <namespace> delete pod <device plugin pod on {node}>', if: 'first'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once it runs again'}
   seen: 'failed to load netconf: runtime config DeviceID 0000:03:02.1 not found or unsupported'
-  source: https://github.com/containernetworking/plugins/blob/main/plugins/main/host-device/host-device.go
+  source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/host-device/host-device.go
 - id: multus-set-vf-link-state-operation-not-supported
   says: 'failed to set vf {vf} link state to {state} operation not supported'
   lasts: true
@@ -176,7 +176,7 @@ messages:
   - {changes: 'kubectl -n <namespace of the operator> edit sriovnetworks.sriovnetwork.openshift.io {nad}', if: 'if an SriovNetwork made the definition'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'otherwise'}
   seen: 'SRIOV-CNI failed to configure VF "failed to set vf 1 min_tx_rate to 100 Mbps: max_tx_rate to 200 Mbps: operation not supported"'
-  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/master/docs/configuration-reference.md
+  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/v2.10.0/docs/configuration-reference.md
 - id: multus-set-vf-trust-flag-operation-not-supported
   says: 'failed to set vf {vf} trust flag to {state} operation not supported'
   lasts: true
@@ -187,7 +187,7 @@ messages:
   - {changes: 'kubectl -n <namespace of the operator> edit sriovnetworks.sriovnetwork.openshift.io {nad}', if: 'if an SriovNetwork made the definition'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'otherwise'}
   seen: 'SRIOV-CNI failed to configure VF "failed to set vf 3 trust flag to on: operation not supported"'
-  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/master/pkg/sriov/sriov.go
+  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/v2.10.0/pkg/sriov/sriov.go
 - id: multus-sriov-numvfs-cannot-allocate-memory
   says: 'sriov_numvfs: cannot allocate memory'
   lasts: true
@@ -215,7 +215,7 @@ messages:
   - {disrupts: 'kill <process id>', on: '{node}', if: 'only if no pod with this device is left'}
   - {reads: 'pgrep -a sriov', on: '{node}'}
   seen: 'cmdDel() error obtaining lock for device [0000:3b:02.1]: time out while waiting to acquire exclusive lock on [/var/lib/cni/sriov/pci/vfs/0000:3b:02.1]'
-  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/master/pkg/utils/pci_allocator.go
+  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/v2.10.0/pkg/utils/pci_allocator.go
 - id: multus-vf-does-not-interface-name-dpdk-driver
   says: 'the VF {pci} does not have a interface name or a dpdk driver'
   lasts: true
@@ -225,7 +225,7 @@ messages:
   - {disrupts: 'kubectl -n <namespace> delete pod <device plugin pod on {node}>', if: 'if a dead pod holds it'}
   - {reads: 'lspci -k -s {pci}', on: '{node}'}
   seen: 'SRIOV-CNI failed to load netconf: LoadConf(): the VF 0000:3b:02.1 does not have a interface name or a dpdk driver'
-  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/master/pkg/config/config.go
+  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/v2.10.0/pkg/config/config.go
 - id: multus-vf-guid-not-valid
   says: 'VF {iface} GUID is not valid'
   lasts: true
@@ -246,7 +246,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} annotate network-attachment-definitions {nad} k8s.v1.cni.cncf.io/resourceName=<resource> --overwrite', if: 'with a resource that the node offers'}
   seen: 'SRIOV-CNI failed to load netconf: LoadConf(): VF pci addr is required'
-  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/master/pkg/config/config.go
+  source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/v2.10.0/pkg/config/config.go
 - id: multus-vf-pci-addr-required-in-network
   says: 'VF pci addr is required'
   in: ['rook-ceph-network']

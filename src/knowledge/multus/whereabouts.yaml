@@ -7,7 +7,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'Could not allocate IP in range: ip: 192.168.140.10 / - 192.168.140.200 / range: 192.168.140.0/24 / excludeRanges: [192.168.140.1/24 192.168.140.2/24]'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/allocate/allocate.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/allocate/allocate.go
 - id: multus-adding-container-network-config-file-not-found
   says: 'error adding container to network "{network}": {...}config file not found'
   means: 'whereabouts finds its whereabouts.conf in none of the folders where it looks, so network {network} has no addresses; so it is on k3s and RKE2, which keep the CNI files elsewhere'
@@ -27,7 +27,7 @@ messages:
   - {changes: 'kubectl -n <namespace> patch ippools.whereabouts.cni.cncf.io <pool> --type json -p ''[{"op":"remove","path":"/spec/allocations/<key>"}]''', if: 'for an allocation whose pod is gone'}
   - {changes: 'kubectl -n <namespace> delete overlappingrangeipreservations.whereabouts.cni.cncf.io <address>', if: 'and its reservation'}
   seen: 'error at storage engine: Could not allocate IP in range: ip: 192.168.20.10 / - 192.168.20.20 / range: 192.168.20.0/24 / excludeRanges: []'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/allocate/allocate.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/allocate/allocate.go
 - id: multus-could-not-find-node-name
   says: 'Could not find node with node name'
   in: ['whereabouts']
@@ -36,7 +36,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset whereabouts'}
   seen: 'could not create the pod networks controller: Could not find node with node name ''''.: resource name may not be empty'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/controlloop/pod.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/controlloop/pod.go
 - id: multus-could-not-parse-exclude-range
   says: 'could not parse exclude range, err'
   lasts: true
@@ -46,7 +46,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'error at storage engine: could not parse exclude range, err: "invalid CIDR address: 192.168.20.1-192.168.20.9"'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/allocate/allocate.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/allocate/allocate.go
 - id: multus-could-not-parse-gateway-ip
   says: 'couldn''t parse gateway IP: {gateway}'
   means: 'gateway in the ipam part of the NetworkAttachmentDefinition is {gateway}, which is no address'
@@ -55,7 +55,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'couldn''t parse gateway IP: 192.168.20.1/24'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/config/config.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/config/config.go
 - id: multus-empty-namespace-may-not-set-when-resource
   says: 'an empty namespace may not be set when a resource name is provided'
   in: ['whereabouts']
@@ -77,7 +77,7 @@ messages:
   run:
   - {changes: 'kubectl apply -f <node-slice-controller.yaml of the release that runs>', if: 'without a chart'}
   seen: 'env var for WHEREABOUTS_NAMESPACE not set'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/cmd/nodeslicecontroller/node_slice_controller.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/cmd/nodeslicecontroller/node_slice_controller.go
 - id: multus-error-determining-cron-expression
   says: 'error determining cron expression'
   means: the schedule in ConfigMap whereabouts-config is missing or not valid, so lost addresses are never freed
@@ -86,7 +86,7 @@ messages:
   run:
   - {changes: 'kubectl -n kube-system patch configmap whereabouts-config --type merge -p ''{"data":{"cron-expression":"*/10 * * * *"}}'''}
   seen: 'error determining cron expression from "/cron-schedule/config": could not get flatipam config'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/reconciler/config.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/reconciler/config.go
 - id: multus-error-opening-flat-configuration-file
   says: 'error opening flat configuration file @ {path} with'
   means: 'whereabouts may not read its file {path} on this node'
@@ -95,7 +95,7 @@ messages:
   - {disrupts: 'kubectl delete pod -A -l app=whereabouts --field-selector spec.nodeName={node}'}
   - {reads: 'ls -lZ {path}', on: '{node}'}
   seen: 'error opening flat configuration file @ /etc/cni/net.d/whereabouts.d/whereabouts.conf with: open /etc/cni/net.d/whereabouts.d/whereabouts.conf: permission denied'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/config/config.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/config/config.go
 - id: multus-error-storage-engine
   says: 'error at storage engine'
   weak: true
@@ -103,7 +103,7 @@ messages:
   cure: 'Read what follows: a full range, a missing right or a slow API server. Look at the IPPool and at the whereabouts pod of the node.'
   look: ['Pods kube-system app=whereabouts']
   seen: 'error at storage engine: context deadline exceeded'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/cmd/whereabouts.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/cmd/whereabouts.go
 - id: multus-error-storage-engine-unauthorized
   says: 'error at storage engine: {...}Unauthorized'
   restart_cures: true
@@ -148,7 +148,7 @@ messages:
   - {changes: 'kubectl -n kube-system patch serviceaccount whereabouts --type merge -p ''{"automountServiceAccountToken":true}''', if: 'if the service account forbids the token'}
   - {disrupts: 'kubectl delete pod -A -l app=whereabouts --field-selector spec.nodeName={node}', if: 'then'}
   seen: 'could not create the pod networks controller: failed to implicitly generate the kubeconfig: open /var/run/secrets/kubernetes.io/serviceaccount/token: no such file or directory'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/cmd/controlloop/controlloop.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/cmd/controlloop/controlloop.go
 - id: multus-found-ipam-conf-mismatch-network-attachment
   says: 'found IPAM conf mismatch for network-attachment-definitions with same network name'
   means: two NetworkAttachmentDefinitions with the same network_name have different ranges
@@ -156,13 +156,13 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit network-attachment-definitions <name>', if: 'for one of the two definitions'}
   seen: 'found IPAM conf mismatch for network-attachment-definitions with same network name'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/node-controller/controller.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/node-controller/controller.go
 - id: multus-get-overlappingrangeipreservation-error
   says: 'k8s get OverlappingRangeIPReservation error'
   means: whereabouts cannot read its address reservations from the Kubernetes API
   cure: 'Check the reason at the end of the line: forbidden means that ClusterRole whereabouts-cni is too old, "not find the requested resource" that the CRD is missing, a timeout that the API server is slow.'
   seen: 'error at storage engine: k8s get OverlappingRangeIPReservation error: context deadline exceeded'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/storage/kubernetes/ipam.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/storage/kubernetes/ipam.go
 - id: multus-go-struct-field-ipamconfigalias-type
   says: 'Go struct field IPAMConfigAlias.{field} of type {type}'
   means: 'the field {field} in the ipam part of the NetworkAttachmentDefinition has the wrong form: whereabouts wants {type}'
@@ -192,7 +192,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: "invalid CIDR (do you have the 'range' parameter set for Whereabouts?) '': invalid CIDR address: "
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/config/config.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/config/config.go
 - id: multus-invalid-cidr-exclude-list
   says: 'invalid CIDR in exclude list {entry}:'
   means: 'exclude in the NetworkAttachmentDefinition holds {entry}, which is no address block'
@@ -201,7 +201,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'invalid CIDR in exclude list 192.168.20.300/32: invalid CIDR address: 192.168.20.300/32'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/config/config.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/config/config.go
 - id: multus-invalid-range-start-cidr
   says: 'invalid range start for CIDR {cidr}: {ip}'
   lasts: true
@@ -211,7 +211,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'invalid range start for CIDR 192.168.20.0/24: 192.168.2.10'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/config/config.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/config/config.go
 - id: multus-invalid-range-start-ip
   says: 'invalid range start IP: {start}'
   lasts: true
@@ -221,7 +221,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'plugin type="whereabouts" failed (add): invalid range start IP: 192.168.200'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/config/config.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/config/config.go
 - id: multus-ippool-whereabouts-cni-cncf-invalid-metadata-name
   says: 'IPPool.whereabouts.cni.cncf.io "{pool}" is invalid: metadata.name'
   means: 'network_name in the ipam part of the NetworkAttachmentDefinition has signs that Kubernetes refuses, since whereabouts names its IPPool {pool} after it'
@@ -238,7 +238,7 @@ messages:
   run:
   - {disrupts: 'kubectl delete pod -A -l app=whereabouts --field-selector spec.nodeName={node}'}
   seen: 'LoadIPAMConfig Flatfile (/etc/cni/net.d/whereabouts.d/whereabouts.conf) - JSON Parsing Error: unexpected end of JSON input / bytes: '
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/config/config.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/config/config.go
 - id: multus-main-cron-expression-flat-file
   says: 'main.cronExpressionFromFlatFile'
   in: ['whereabouts']
@@ -277,7 +277,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'net mask is too short, subnet 192.168.20.4/32 has no usable IP addresses, it is too small'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/iphelpers/iphelpers.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/iphelpers/iphelpers.go
 - id: multus-netcidr-not-valid-network-address
   says: 'netCIDR is not a valid network address'
   lasts: true
@@ -287,7 +287,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'netCIDR is not a valid network address'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/iphelpers/iphelpers.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/iphelpers/iphelpers.go
 - id: multus-no-allocated-node-slice
   says: 'no allocated node slice for node'
   means: the network gives every node a slice of addresses (node_slice_size), and whereabouts finds none under the name of this host
@@ -297,7 +297,7 @@ messages:
   - {changes: 'echo {node} > /etc/cni/net.d/whereabouts.d/nodename', on: '{node}', if: 'if the NodeSlicePool lists this node'}
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/node-slice-controller.yaml', if: 'if there is no node slice controller'}
   seen: 'error at storage engine: no allocated node slice for node'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/storage/kubernetes/ipam.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/storage/kubernetes/ipam.go
 - id: multus-no-allocated-node-slice-called-but-whereabouts
   says: 'no allocated node slice for node'
   if: ['Node metadata.name has .']
@@ -388,7 +388,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit ippools.whereabouts.cni.cncf.io <pool>', if: 'to write podref, or to remove an entry whose address no pod has'}
   seen: 'pod ref missing for Allocations: IP: 192.168.20.17 is reserved for pod: '
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/reconciler/iploop.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/reconciler/iploop.go
 - id: multus-podref-required-value
   says: 'podref: Required value'
   overrides: [kubernetes-invalid-required-value]
@@ -416,7 +416,7 @@ messages:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_overlappingrangeipreservations.yaml', if: 'likewise'}
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_nodeslicepools.yaml', if: 'likewise, if that release has node slices'}
   seen: 'error at storage engine: k8s get error: the server could not find the requested resource (get ippools.whereabouts.cni.cncf.io 192.168.20.0-24)'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/storage/kubernetes/ipam.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/storage/kubernetes/ipam.go
 - id: multus-source-line-lib-sh-not-found
   says: 'source: line {line}: lib.sh: not found'
   in: ['whereabouts']
@@ -436,7 +436,7 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   seen: 'subnetMaskSize must be greater or equal than netMaskSize'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/iphelpers/iphelpers.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/iphelpers/iphelpers.go
 - id: multus-time-limit-exceeded-while-waiting-become-leader
   says: 'time limit exceeded while waiting to become leader'
   means: 'whereabouts does not get the one lock of the cluster: too many pods ask for an address at once, or the API server no longer takes its token'
@@ -445,7 +445,7 @@ messages:
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset whereabouts', if: 'if it goes on after some minutes, to restart every whereabouts pod'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'in a large cluster, to set node_slice_size'}
   seen: 'error at storage engine: time limit exceeded while waiting to become leader'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/storage/kubernetes/ipam.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/storage/kubernetes/ipam.go
 - id: multus-update-reservation-list-server-rejected-our-request
   says: 'failed to update the reservation list: the server rejected our request due to an error in our request'
   means: the IPPool and the reservations of whereabouts no longer match, after several pods asked for addresses at once
@@ -462,7 +462,7 @@ messages:
   run:
   - {changes: 'kubectl apply -f <manifest of the installed whereabouts>', if: 'without a chart'}
   seen: 'leases.coordination.k8s.io "whereabouts" is forbidden: User "system:serviceaccount:kube-system:whereabouts" cannot get resource "leases"'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/doc/crds/daemonset-install.yaml
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/doc/crds/daemonset-install.yaml
 - id: multus-whereabouts-d-kubeconfig-no-such-file-directory
   says: 'whereabouts.d/whereabouts.kubeconfig: no such file or directory'
   means: the whereabouts pod has not written its kubeconfig on this node, or to another folder than the plugin reads
@@ -472,7 +472,7 @@ messages:
   - {disrupts: 'kubectl -n kube-system edit daemonset whereabouts', if: 'on k3s, to correct the host path of cni-net-dir'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'and there, to set configuration_path'}
   seen: 'failed to create Kubernetes IPAM manager: open /etc/cni/net.d/whereabouts.d/whereabouts.kubeconfig: no such file or directory'
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/storage/kubernetes/ipam.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/storage/kubernetes/ipam.go
 - id: multus-whereabouts-pkg-allocate-skip-excluded-subnets
   says: 'whereabouts/pkg/allocate.skipExcludedSubnets'
   lasts: true
@@ -491,4 +491,4 @@ messages:
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if whereabouts.conf lies elsewhere, as on k3s, to set configuration_path'}
   seen: "you have not configured the storage engine (looks like you're using an invalid `kubernetes.kubeconfig` parameter in your config)"
-  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/master/pkg/config/config.go
+  source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/config/config.go

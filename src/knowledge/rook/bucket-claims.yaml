@@ -13,7 +13,7 @@ messages:
   means: the CephCOSIDriver was made in another namespace than the one of the Rook operator
   cure: Delete it and make it in the namespace {operator_ns}.
   seen: 'failed to reconcile CephCOSIDriver "app/ceph-cosi-driver". Ceph COSI Driver namespace must be same as operator'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/cosi/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/cosi/controller.go
 - id: rook-ceph-object-user-not-found
   says: 'Ceph object user "{user}" not found'
   lasts: true
@@ -22,7 +22,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch objectbucketclaim <claim> --type merge -p ''{"spec":{"additionalConfig":{"bucketOwner":null}}}''', if: 'if Rook shall make a user for it'}
   seen: 'unable to get user "team-a" creds: Ceph object user "team-a" not found: NoSuchUser'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/bucket/rgw-handlers.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/bucket/rgw-handlers.go
 - id: rook-ceph-rgw-x509-certificate-expired
   says: 'rook-ceph-rgw-{...}x509: certificate has expired'
   in: [rook-ceph-operator, cephobjectstore, objectbucketclaim]
@@ -35,7 +35,7 @@ messages:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<certificate file> --key=<key file> --dry-run=client -o yaml | kubectl apply -f -', if: 'without cert-manager, for a Secret of the type kubernetes.io/tls'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw', if: 'when the Secret has the new certificate'}
   seen: 'Get "https://rook-ceph-rgw-my-store.rook-ceph.svc:443/admin/user?format=json": tls: failed to verify certificate: x509: certificate has expired or is not yet valid'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go
 - id: rook-ceph-rgw-x509-certificate-signed-unknown
   says: 'rook-ceph-rgw-{...}x509: certificate signed by unknown authority'
   in: [rook-ceph-operator, cephobjectstore, objectbucketclaim]
@@ -46,7 +46,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<chain file> --key=<key file> --dry-run=client -o yaml | kubectl apply -f -', if: 'for a Secret of the type kubernetes.io/tls, with the whole chain in a file'}
   seen: 'Get "https://rook-ceph-rgw-my-store.rook-ceph.svc:443/admin/user?format=json": tls: failed to verify certificate: x509: certificate signed by unknown authority'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Object-Storage/ceph-object-store-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Object-Storage/ceph-object-store-crd.md
 - id: rook-cephobjectstore-not-found
   says: 'cephObjectStore not found'
   means: the StorageClass of the bucket claim names a CephObjectStore that does not exist
@@ -58,7 +58,7 @@ messages:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the corrected file'}
   seen: 'error provisioning bucket: failed to set admin ops api client: cephObjectStore not found: cephobjectstores.ceph.rook.io "my-store" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/bucket/util.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/bucket/util.go
 - id: rook-cosi-user
   says: 'COSI user "cosi"'
   unless: 'creating COSI user'
@@ -102,7 +102,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user list --account-id={account} --rgw-realm={store}'}
   seen: 'failed to delete account "RGW12345678901234567", manual cleanup may be required if the account contains S3 resources: BucketNotEmpty'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/account/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/account/controller.go
 - id: rook-failed-discover-endpoint-ip-empty
   says:
   - 'failed to discover endpoint IP (is empty)'
@@ -117,7 +117,7 @@ messages:
   seen:
   - 'error provisioning bucket: failed to set admin ops api client: failed to discover endpoint IP (is empty)'
   - 'error provisioning bucket: failed to set admin ops api client: failed to discover endpoint port (is empty)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/bucket/provisioner.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/bucket/provisioner.go
 - id: rook-failed-get-admin-ops-api-context
   says: 'failed to get admin ops API context'
   if: ['Object metadata.deletionTimestamp']
@@ -141,7 +141,7 @@ messages:
   cure: Bring the pods rook-ceph-rgw-* back, so that the operator can look for buckets; the deletion then goes on or names the buckets that hold it.
   look: ['Pods {ns} app=rook-ceph-rgw']
   seen: 'failed to get dependents of CephObjectStore "rook-ceph/my-store": failed to list buckets in CephObjectStore "rook-ceph/my-store"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/dependents.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/dependents.go
 - id: rook-failed-parse-quota-quantity
   says: 'failed to parse {field} quota: failed to parse "{value}" as a quantity'
   lasts: true
@@ -150,7 +150,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch objectbucketclaim <claim> --type merge -p ''{"spec":{"additionalConfig":{"{field}":"<quantity>"}}}''', if: 'with a quantity such as 10Gi'}
   seen: 'error provisioning bucket: failed to process additionalConfig: failed to parse maxSize quota: failed to parse "10GB" as a quantity: quantities must match the regular expression'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/bucket/util.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/bucket/util.go
 - id: rook-failed-set-lifecycle-configuration-bucket
   says:
   - 'failed to set lifecycle configuration for bucket "{bucket}"{...}MalformedXML'
@@ -165,7 +165,7 @@ messages:
   - 'failed to set lifecycle configuration for bucket "logs": operation error S3: PutBucketLifecycleConfiguration, https response error StatusCode: 400, api error MalformedXML: UnknownError'
   - 'failed to set lifecycle configuration for bucket "logs": operation error S3: PutBucketLifecycleConfiguration, https response error StatusCode: 400, api error InvalidRequest: UnknownError'
   - 'failed to set lifecycle configuration for bucket "logs": operation error S3: PutBucketLifecycleConfiguration, https response error StatusCode: 400, api error InvalidArgument: UnknownError'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-claim.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-claim.md
 - id: rook-failed-unmarshal-lifecycle-configuration-bucket
   says: 'failed to unmarshal lifecycle configuration for bucket "{bucket}"'
   lasts: true
@@ -174,7 +174,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit objectbucketclaim <claim>', if: 'to correct bucketLifecycle'}
   seen: 'failed to set bucket lifecycle: failed to unmarshal lifecycle configuration for bucket "photos": invalid character ''R'' looking for beginning of object key string'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/bucket/provisioner.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/bucket/provisioner.go
 - id: rook-invalid-location-constraint
   says: 'InvalidLocationConstraint'
   lasts: true
@@ -194,7 +194,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_OBC_PROVISIONER_NAME_PREFIX":"<prefix>"}}''', if: 'with small letters, digits and dashes'}
   seen: 'failed to start bucket provisioner: invalid OBC provisioner name prefix "My_Prefix". [a lowercase RFC 1123 subdomain must consist of lower case]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/objectstore.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-listen-unix-var-lib-cosi-sock-bind
   says: 'listen unix /var/lib/cosi/cosi.sock: bind: address already in use'
   means: 'the COSI driver was started again in the same pod, and the socket of its first start is still there'
@@ -211,13 +211,13 @@ messages:
   run:
   - {changes: 'kubectl patch objectbucket <name> --type merge -p ''{"spec":{"additionalState":{"objectStoreName":"<store>","objectStoreNamespace":"{ns}"}}}''', if: 'with the ObjectBucket and its store'}
   seen: 'malformed BucketHost "s3.example.com": malformed domain name "s3.example.com"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/bucket/util.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/bucket/util.go
 - id: rook-more-than-one-instance-cephcosidriver-found
   says: 'more than one instance of CephCOSIDriver found'
   means: there are several CephCOSIDrivers in the Kubernetes cluster, and Rook serves only a single one
   cure: Keep the one in the namespace of the operator and delete the others.
   seen: 'more than one instance of CephCOSIDriver found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/cosi/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/cosi/controller.go
 - id: rook-msg-unsupported-provisioner
   says: '"msg"="unsupported provisioner"'
   in: [rook-ceph-operator]
@@ -289,7 +289,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS":"maxObjects,maxSize,{key}"}}''', if: 'if users may set {key} and the setting has its default'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if it lists other fields already'}
   seen: 'error provisioning bucket: failed to process additionalConfig: OBC config "bucketPolicy" is not allowed'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/bucket/util.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/bucket/util.go
 - id: rook-pool-placement-immutable
   says: 'pool placement {kind} pool is immutable'
   releases: 'rook >=1.19.3'
@@ -304,7 +304,7 @@ messages:
   cure: 'Make that bucket in the object store first. Or, if each claim shall get a bucket of its own, use a StorageClass without the parameter bucketName. The claim then binds by itself.'
   look: ['StorageClass/{storageclass} parameters.bucketName']
   seen: 'error syncing ''app/backups'': provisioner returned empty object bucket, requeuing'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/bucket/provisioner.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/bucket/provisioner.go
 - id: rook-run-command-master-zone
   says: 'Please run the command on master zone'
   lasts: true
@@ -321,4 +321,4 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket link --bucket=<bucket> --uid=<other user> --rgw-realm={store}', if: 'for each bucket that shall stay'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket list --uid={user} --rgw-realm={store}'}
   seen: 's3 user uid="my-user" have following buckets "[ "photos" ]": exit status 17'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user.go

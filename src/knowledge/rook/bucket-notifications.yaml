@@ -7,14 +7,14 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> label objectbucketclaim <claim> {key}- bucket-notification-{value}={value} --overwrite', if: 'with the claim, if the notification is called {value}'}
   seen: 'bucket notification label mismatch. ignoring key "bucket-notification-uploads" value "true"'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-notifications.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-notifications.md
 - id: rook-cephbucketnotification-not-provisioned-yet
   says: 'CephBucketNotification "{notification}" not provisioned yet'
   lasts: true
   means: 'the bucket claim asks for the notification {notification}, and there is no CephBucketNotification of this name in its namespace'
   cure: 'Create the CephBucketNotification in the namespace of the claim, or correct the label bucket-notification-NAME of the claim.'
   seen: 'failed to reconcile. CephBucketNotification "app/uploads" not provisioned yet: cephbucketnotifications.ceph.rook.io "uploads" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/notification/obc_label_controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/notification/obc_label_controller.go
 - id: rook-failed-provision-cephbuckettopic
   says: 'failed to provision CephBucketTopic "{topic}"'
   if: ['Object spec.endpoint.amqp.ackLevel = routeable']
@@ -45,7 +45,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch cephbucketnotification <name> --type merge -p ''{"spec":{"topic":"<topic>"}}''', if: 'if spec.topic is wrong'}
   seen: 'topic "app/my-topic" not provisioned yet: failed to retrieve CephBucketTopic "app/my-topic": cephbuckettopics.ceph.rook.io "my-topic" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/topic/provisioner.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/topic/provisioner.go
 - id: rook-get-secret-value-cephbuckettopic-spec-endpoint-kafka
   says: 'failed to get secret value from CephBucketTopic "{topic}" .spec.endpoint.kafka.'
   lasts: true
@@ -55,7 +55,7 @@ messages:
   - {changes: 'kubectl -n <namespace> create secret generic <secret> --from-file=<key>=<file>', if: 'if the Secret is missing'}
   - {changes: 'kubectl -n <namespace> edit cephbuckettopic <topic>', if: 'if its name or key is wrong'}
   seen: 'failed to get secret value from CephBucketTopic "apps/uploads" .spec.endpoint.kafka.passwordSecretRef "&SecretKeySelector{Key:password}"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/topic/provisioner.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/topic/provisioner.go
 - id: rook-missing-endpoint-spec
   says: 'missing endpoint spec'
   lasts: true
@@ -64,14 +64,14 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit cephbuckettopic <topic>', if: 'to correct spec.endpoint'}
   seen: 'failed to reconcile CephBucketTopic "app/my-topic". invalid CephBucketTopic "app/my-topic": missing endpoint spec'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/topic.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/topic.go
 - id: rook-missing-topic-inside-arn
   says: 'is missing a topic inside ARN'
   lasts: true
   means: 'the object store answered with an address for the CephBucketTopic that names no topic, so notifications cannot use it'
   cure: 'Delete the CephBucketTopic and make it again; its notifications follow. If it repeats, upgrade Ceph to the newest patch release of its line.'
   seen: 'CephBucketTopic "uploads" is missing a topic inside ARN "arn:aws:sns:my-store::"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/notification/provisioner.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/notification/provisioner.go
 - id: rook-multiple-endpoint-specs
   says: 'multiple endpoint specs'
   lasts: true
@@ -80,7 +80,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit cephbuckettopic <topic>', if: 'to correct spec.endpoint'}
   seen: 'failed to reconcile CephBucketTopic "app/my-topic". invalid CephBucketTopic "app/my-topic": multiple endpoint specs'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/topic.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/topic.go
 - id: rook-no-arn-topic-cephbuckettopic-not-provisioned-yet
   says: 'no ARN in topic. CephBucketTopic "{topic}" was not provisioned yet'
   means: a bucket notification uses the CephBucketTopic {topic}, which the object store has not accepted yet
@@ -88,7 +88,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit cephbuckettopic <topic>', if: 'to correct its endpoint or object store'}
   seen: 'no ARN in topic. CephBucketTopic "app/my-topic" was not provisioned yet'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/topic/provisioner.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/topic/provisioner.go
 - id: rook-object-store-name-mismatch-between-topic-bucket
   says: 'object store name mismatch between topic and bucket'
   means: a bucket notification joins a bucket of one object store with a CephBucketTopic of another
@@ -96,21 +96,21 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch cephbuckettopic <topic> --type merge -p ''{"spec":{"objectStoreName":"<store>","objectStoreNamespace":"{ns}"}}''', if: 'with the store of the bucket'}
   seen: 'object store name mismatch between topic and bucket. "rook-ceph/my-store" != "rook-ceph/other"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/notification/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/notification/controller.go
 - id: rook-objectbucketclaim-did-not-create-bucket-yet
   says: 'ObjectBucketClaim "{claim}" did not create the bucket yet'
   weak: true
   means: 'a bucket notification waits for the bucket of the ObjectBucketClaim {claim}, which is not bound yet'
   cure: 'See why the claim {claim} is not Bound: its StorageClass, or the object store behind it. The notification then follows by itself.'
   seen: 'ObjectBucketClaim "app/backups" did not create the bucket yet'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/notification/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/notification/controller.go
 - id: rook-spec-events-unsupported-value
   says: 'spec.events[{index}]: Unsupported value'
   lasts: true
   means: 'the CephBucketNotification asks for an event that Rook does not know'
   cure: 'Write events in full, with the ending: s3:ObjectCreated:* and s3:ObjectRemoved:*, or one of the others that the message lists.'
   seen: 'The CephBucketNotification "uploads" is invalid: spec.events[0]: Unsupported value: "s3:ObjectCreated": supported values: "s3:ObjectCreated:*", "s3:ObjectCreated:Put"'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-notifications.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-notifications.md
 - id: rook-spec-events-unsupported-value-s3-objectlifecycle
   says: 'spec.events[{index}]: Unsupported value: "s3:ObjectLifecycle:'
   releases: 'rook <1.18.9'
@@ -153,4 +153,4 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit cephbuckettopic <topic>', if: 'to correct spec.endpoint'}
   seen: 'failed to reconcile CephBucketTopic "app/my-topic". invalid CephBucketTopic "app/my-topic": URI schema "tcp" no in [kafka]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/topic.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/topic.go

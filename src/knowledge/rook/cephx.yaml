@@ -8,13 +8,13 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'to correct spec.caps'}
   seen: 'failed to create or update client "glance": Error EINVAL: osd capability parse failed, stopped at ''rbd pool=images'' of ''profle rbd pool=images'''
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/ceph-client-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/ceph-client-crd.md
 - id: rook-cephx-key-rotation-indicated-but-must-wait
   says: cephx key rotation is indicated but must wait for CephCluster
   means: new keys for this resource wait until the CephCluster itself is reconciled
   cure: See in the status of the CephCluster what holds it up, and repair that; the keys then rotate by themselves. The old keys work until then.
   seen: cephx key rotation is indicated but must wait for CephCluster in namespace "rook-ceph" to process
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/config/keyring/cephx.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/config/keyring/cephx.go
 - id: rook-cephx-server-unexpected-key-req
   says: 'cephx server {entity}: unexpected key: req.key='
   lasts: true
@@ -32,7 +32,7 @@ messages:
   cure: 'Wait until the upgrade of the OSDs is through; the operator then replaces the keys by itself.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'I | ceph-cluster-controller: for cluster in namespace "rook-ceph", disabling cephx key rotation because desired ceph image version "20.2.4-0 tentacle" supports AES256K keys, but at least one OSD (low version "19.2.3-0 squid") does not'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-does-not-support-key-type-change-requested
   says: 'does not support key type "{type}"; change the requested keyType or upgrade Ceph'
   means: keyType {type} is set in spec.security.cephx, but the running Ceph release knows only keys of the type aes
@@ -41,7 +41,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to remove keyType'}
   seen: 'ceph version 19.2.3-0 squid does not support key type "aes256k"; change the requested keyType or upgrade Ceph'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/config/keyring/cephx.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/config/keyring/cephx.go
 - id: rook-errno-13-rados-permission-denied
   says: '[errno 13] RADOS permission denied'
   in: [rook-ceph-operator]
@@ -56,7 +56,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyType":null}}}}}''', if: 'when the mons have restarted'}
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'otherwise, with the key that the mons hold for client.admin'}
   seen: 'failed to get ceph status. failed to get status. . [errno 13] RADOS permission denied (error connecting to the cluster): exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: rook-failed-claim-admin-rotation-lock
   says: 'failed to claim admin rotation lock'
   weak: true
@@ -65,7 +65,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the line still comes after half an hour'}
   seen: 'failed to rotate admin cephx key: failed to claim admin rotation lock'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cephx.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cephx.go
 - id: rook-failed-find-either-cluster-admin-key-username
   says: 'failed to find either the cluster admin key or the username'
   means: the Secret rook-ceph-mon has neither the keys ceph-username and ceph-secret nor admin-secret
@@ -73,7 +73,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-username":"client.admin","ceph-secret":"<key>"}}''', if: 'with the key of client.admin'}
   seen: 'failed to load cluster info: failed to find either the cluster admin key or the username'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/cluster_info.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/cluster_info.go
 - id: rook-failed-get-create-key-exit-status-22
   says: 'failed get-or-create-key {entity}: exit status 22'
   if: ['Object spec.security.cephx.keyType = aes', 'CephCluster spec.security.cephx.allowedCiphers.0 = aes256k', 'CephCluster no spec.security.cephx.allowedCiphers.1']
@@ -84,7 +84,7 @@ messages:
   - {changes: 'kubectl -n {object_ns} patch cephclient {object} --type merge -p ''{"spec":{"security":{"cephx":{"keyType":null}}}}''', if: 'if the program that uses the key knows aes256k'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type json -p ''[{"op":"add","path":"/spec/security/cephx/allowedCiphers/-","value":"aes"}]''', if: 'otherwise'}
   seen: 'failed to create or update client "glance": failed to create client "glance": failed get-or-create-key client.glance: exit status 22'
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: rook-failed-get-latest-cephx-lockbox-key-osd
   says: 'failed to get latest cephx lockbox key for OSD'
   in: [rook-ceph-osd]
@@ -93,7 +93,7 @@ messages:
   cure: Bring the mons back to quorum first; the OSD then starts by itself.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'failed to get latest cephx lockbox key for OSD. continuing OSD startup using on-disk key'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/spec.go
 - id: rook-failed-recover-prior-admin-cephx-key-rotation
   says: 'failed to recover from prior admin cephx key rotation'
   releases: 'rook >=1.18'
@@ -103,7 +103,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.10', if: 'on Rook 1.19 before 1.19.10, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.6', if: 'on Rook 1.20 before 1.20.6, without Helm'}
   seen: 'failed to recover from prior admin cephx key rotation: failed to list ceph auth using admin rotator client'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-found-but-skipping-reconcile-ceph-reports-older-keys
   says: 'found but skipping reconcile since ceph health is'
   if: ['Ceph health.checks.AUTH_INSECURE_SERVICE_KEY_TYPE']
@@ -114,7 +114,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.10', if: 'on Rook 1.19, without Helm'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["AUTH_INSECURE_SERVICE_KEY_TYPE":{"ERROR" "12 auth service entities with insecure key types"}]}'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: rook-found-but-skipping-reconcile-ceph-reports-older-keys-daemons
   says: 'found but skipping reconcile since ceph health is'
   if: ['Ceph health.checks.AUTH_INSECURE_SERVICE_KEY_TYPE']
@@ -125,7 +125,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.6', if: 'on Rook 1.20, without Helm'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["AUTH_INSECURE_SERVICE_KEY_TYPE":{"ERROR" "12 auth service entities with insecure key types"}]}'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: rook-get-latest-cephx-key-osd-continuing-startup
   says: 'failed to get latest cephx key for OSD. continuing OSD startup using on-disk key'
   releases: 'rook >=1.18.5, rook <1.18.10'
@@ -199,7 +199,7 @@ messages:
   means: the CephClient is called {name}, a user that Ceph or Rook needs itself
   cure: Make the CephClient under another name.
   seen: 'failed to validate client "admin" arguments: ignoring reserved name "admin"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/client/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/client/controller.go
 - id: rook-key-rotation-cron-job-spec-schedule-invalid
   says: 'key rotation cron job "{job}"{...}spec.schedule: Invalid value'
   lasts: true
@@ -209,21 +209,21 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"keyRotation":{"schedule":"@weekly"}}}}''', if: 'for once a week'}
   seen: 'failed to create or update key rotation cron job "rook-ceph-osd-key-rotation-0": CronJob.batch "rook-ceph-osd-key-rotation-0" is invalid: spec.schedule: Invalid value: "weekly": expected exactly 5 fields, found 1: [weekly]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/key_rotation.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/key_rotation.go
 - id: rook-keygeneration-cannot-decreased
   says: 'keyGeneration cannot be decreased'
   means: a smaller keyGeneration was sent for spec.security.cephx than the object already has
   cure: Set keyGeneration in the manifest or chart values to the value of the running object, or higher to make new keys.
   look: ['CephCluster spec.security.cephx.*.keyGeneration']
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.security.cephx.daemon.keyGeneration: Invalid value: "integer": keyGeneration cannot be decreased'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-keygeneration-cannot-removed-once-set
   says: 'keyGeneration cannot be removed once set'
   means: the manifest no longer has keyGeneration in spec.security.cephx, although the object was given one before
   cure: Put keyGeneration back into the manifest or chart values with the value of the running object; to stop rotations set keyRotationPolicy to Disabled.
   look: ['CephCluster spec.security.cephx.*.keyGeneration']
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.security.cephx.daemon: Invalid value: "object": keyGeneration cannot be removed once set'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-keyring-does-not-match-existing
   says: 'The keyring does not match the existing keyring in'
   means: the node still has the mon data of a former cluster under dataDirHostPath, with the keys of that cluster
@@ -232,7 +232,7 @@ messages:
   run:
   - {destroys: 'mv -n mon-{mon} mon-{mon}.former', on: '{node}', if: 'only if the former cluster is proved to be given up, below dataDirHostPath'}
   seen: 'The keyring does not match the existing keyring in /var/lib/rook/mon-a/data/keyring. You may need to delete the contents of dataDirHostPath on the host from a previous deployment.'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: rook-no-caps-specified
   says: 'no caps specified'
   lasts: true
@@ -241,7 +241,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'to correct spec.caps'}
   seen: 'failed to reconcile CephClient "rook-ceph/app". failed to validate client "app" arguments: no caps specified'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/client/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/client/controller.go
 - id: rook-no-owner-founf-secret
   says: 'no owner founf on secret "{where}/{secret}"'
   lasts: true
@@ -250,7 +250,7 @@ messages:
   run:
   - {changes: 'kubectl -n {where} delete secret {secret}', if: 'if nobody needs what it holds'}
   seen: 'failed to create or update client "app": no owner founf on secret "rook-ceph/app-ceph-key"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/secret.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/secret.go
 - id: rook-operator-cluster-ceph-version-does-not-support
   says: 'operator or cluster ceph version does not support ceph auth rotate'
   lasts: true
@@ -260,7 +260,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"<part>":{"keyRotationPolicy":"Disabled"}}}}}''', if: 'for each of daemon, csi and rbdMirrorPeer that asks for it'}
   seen: 'failed to rotate cephx key for mgr daemon "a": failed auth rotate mgr.a. operator or cluster ceph version does not support ceph auth rotate: exit status 22'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/auth.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/auth.go
 - id: rook-rados-permission-denied-error-connecting-cluster
   says: 'RADOS permission denied (error connecting to the cluster)'
   in: [rook-ceph-tools]
@@ -285,14 +285,14 @@ messages:
   means: 'the Secret {secret} belongs to another object already, so Rook does not write the keys of this CephClient into it'
   cure: 'Give each CephClient a secretName of its own, and none that another object uses. A Secret that somebody made by hand may be deleted once nobody reads it; Rook then makes it anew.'
   seen: 'failed to create or update client "glance": secret "rook-ceph/openstack-keys" is already owned by CephClient "cinder"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/secret.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/secret.go
 - id: rook-secret-empty-cannot-rotate-key
   says: 'the secret "{secret}" is empty, cannot rotate the key'
   lasts: true
   means: 'the key store has an empty entry {secret} for an encrypted OSD'
   cure: 'Do not stop or restart this OSD now, since its disk cannot be opened again without the key. Restore the entry from a backup of the key store first.'
   seen: 'the secret "rook-ceph-osd-encryption-key-set1-data-0" is empty, cannot rotate the key'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/key_rotation.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/key_rotation.go
 - id: rook-secret-rook-ceph-exporter-keyring-not-found
   says: 'secret "rook-ceph-exporter-keyring" not found'
   lasts: true
@@ -321,7 +321,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deployment rook-ceph-tools', if: 'if the toolbox still has the old key'}
   seen: 'failed to rotate admin cephx key: successful admin cephx key rotation requires the current cluster reconcile to restart'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cephx.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cephx.go
 - id: rook-unable-retrieve-dmcrypt-secret
   says: 'Unable to retrieve dmcrypt secret'
   in: [rook-ceph-osd]

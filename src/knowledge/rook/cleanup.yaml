@@ -44,7 +44,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} delete pods --field-selector spec.nodeName={name} --force --grace-period=0', if: 'only if the machine {name} is off or gone'}
   seen: 'failed to find valid ceph hosts in the cluster "rook-ceph": failed to get hostname from node "worker-3": nodes "worker-3" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cleanup.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cleanup.go
 - id: rook-finalizers-remaining-ceph-rook
   says: 'finalizers remaining: {...}ceph.rook.io in'
   means: objects of Rook in this namespace wait for the operator, which must release each before the namespace can go
@@ -60,7 +60,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} scale deploy/rook-ceph-operator --replicas=1', if: 'only if these objects shall really go, as the operator then deletes their pools and may wipe the disks'}
   seen: 'Some content in the namespace has finalizers remaining: cephblockpool.ceph.rook.io in 1 resource instances, cephcluster.ceph.rook.io in 1 resource instances'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/ceph-teardown.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/ceph-teardown.md
 - id: rook-get-mon-secret-skip-cluster-cleanup-remove
   says: 'failed to get mon secret. skip cluster cleanup. remove finalizer'
   overrides: [rook-not-expected-create-new-cluster-info-did]
@@ -68,7 +68,7 @@ messages:
   means: 'the Secret rook-ceph-mon was already gone when the CephCluster was deleted, so Rook could not tell its disks from others and cleaned nothing'
   cure: 'The CephCluster itself is removed. Directories under dataDirHostPath and the disks of the old cluster stay as they are; before a new cluster uses these nodes, clean them by hand as the teardown guide says, and only after making sure that nobody needs that data.'
   seen: 'failed to get mon secret. skip cluster cleanup. remove finalizer. failed to get cluster info: not expected to create new cluster info and did not find existing secret'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
 - id: rook-pool-cannot-deleted-because-not-empty-dependents
   says: 'pool "{pool}" cannot be deleted because it is not empty or has dependents'
   means: the CephBlockPool {pool} is being deleted, but images of volumes still lie in it
@@ -77,7 +77,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls -l {pool}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'}
   seen: 'failed to delete pool "replicapool". : pool "replicapool" cannot be deleted because it is not empty or has dependents'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/controller.go
 - id: rook-pool-cannot-deleted-because-not-empty-dependents-before-1-17-8
   says: 'pool "{pool}" cannot be deleted because it is not empty or has dependents'
   releases: 'rook >=1.17.0, rook <1.17.8'
@@ -104,14 +104,14 @@ messages:
   run:
   - {changes: 'kubectl -n {namespace} patch cephcluster {name} --type merge -p ''{"spec":{"cleanupPolicy":{"confirmation":""}}}'''}
   seen: 'skipping orchestration for cluster object "rook-ceph" in namespace "rook-ceph" because its cleanup policy is set'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
 - id: rook-spec-cleanuppolicy-confirmation-body-should-match
   says: 'spec.cleanupPolicy.confirmation in body should match'
   lasts: true
   means: 'spec.cleanupPolicy.confirmation of the CephCluster has another word than the one that Rook takes'
   cure: 'Leave spec.cleanupPolicy.confirmation empty for a cluster that lives. Only to destroy all its data with its deletion write yes-really-destroy-data.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.cleanupPolicy.confirmation: Invalid value: "yes": spec.cleanupPolicy.confirmation in body should match ''^$|^yes-really-destroy-data$'''
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-will-not-deleted-until-all-dependents-removed
   says: '{kind} "{name}" will not be deleted until all dependents are removed'
   means: the {kind} {name} was deleted, but the objects named after the colon still need it
@@ -119,4 +119,4 @@ messages:
   run:
   - {disrupts: 'kubectl rook-ceph --operator-namespace {operator_ns} -n {ns} restore-deleted <kinds> {object}', if: 'if it was a mistake, with the plugin rook-ceph and the kind in lower case and plural'}
   seen: 'CephCluster "rook-ceph/rook-ceph" will not be deleted until all dependents are removed: CephBlockPool: [replicapool], CephFilesystem: [myfs]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/reporting/reporting.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/reporting/reporting.go

@@ -5,7 +5,7 @@ messages:
   cure: Get the Job rook-ceph-detect-version to finish. If the image is not pulled, correct spec.cephVersion.image of the CephCluster. If the pod is Pending, correct spec.placement.mon, which this Job uses too. If it is stuck in ContainerCreating, repair the pod network of its node. Mend any other fault in the status of the CephCluster; this controller then goes on by itself.
   look: ['Pods {ns} app=rook-ceph-detect-version', 'CephCluster spec.cephVersion.image']
   seen: 'ceph version not found for image "quay.io/ceph/ceph:v19.2.1" used by cluster "rook-ceph" in namespace "rook-ceph". attempt to determine ceph version for the current cluster image timed out'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-cephclusters-ceph-rook-1-resource-instances
   says: 'cephclusters.ceph.rook.io has 1 resource instances'
   means: the namespace was deleted while its CephCluster still existed, and only a running Rook operator can take that apart in order
@@ -19,7 +19,7 @@ messages:
   cure: Set spec.dataDirHostPath back to the value of the running cluster in the manifest, chart values or GitOps source.
   look: ['CephCluster spec.dataDirHostPath']
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.dataDirHostPath: Invalid value: "string": DataDirHostPath is immutable'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-failed-set-keys
   says: 'failed to set keys [{...}]'
   in: [rook-ceph-operator, cephcluster]
@@ -31,13 +31,13 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config help <option>', if: 'to see what an option takes'}
   seen: 'failed to set ceph config for target: global: failed to set keys [osd_pool_default_sice]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/config/monstore.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/config/monstore.go
 - id: rook-found-more-than-one-ceph-cluster-namespace
   says: 'found more than one ceph cluster in namespace "{namespace}"'
   means: the namespace {namespace} holds several CephClusters, and Rook works on none of them until one is left
   cure: Delete the second CephCluster, the one without daemons of its own. Keep the one that the Secret rook-ceph-mon names as its owner. A second cluster needs a namespace of its own.
   seen: 'found more than one ceph cluster in namespace "rook-ceph". not reconciling. only one ceph cluster per namespace.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/predicate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/predicate.go
 - id: rook-fulfil-mount-request-open-run-containerd-log
   says: 'failed to fulfil mount request: open /run/containerd/{...}/log: no such file or directory'
   in: [rook-ceph]
@@ -55,14 +55,14 @@ messages:
   means: 'a key of muteHealthWarning in the CephCluster is no code of a Ceph warning'
   cure: 'Write the code as "ceph health detail" shows it, in large letters with underscores, such as POOL_NO_REDUNDANCY.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.muteHealthWarning: Invalid value: "object": keys must be valid Ceph health check codes'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-more-than-one-cephcluster-found-namespace
   says: 'more than one CephCluster found in the namespace "{namespace}"'
   lasts: true
   means: 'the namespace {namespace} holds several CephClusters, and Rook works on none of them until one is left'
   cure: 'Delete the second CephCluster, the one without daemons of its own. Keep the one that the Secret rook-ceph-mon names as its owner. A second cluster needs a namespace of its own.'
   seen: 'E | ceph-nodedaemon-controller: more than one CephCluster found in the namespace "rook-ceph", choosing the first one "rook-ceph"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/nodedaemon/reconcile.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/nodedaemon/reconcile.go
 - id: rook-must-not-contain-dots
   says: 'must not contain dots'
   in: [rook-ceph-operator, cephcluster]
@@ -85,7 +85,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name the disks'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"useAllDevices":true}}}''', if: 'instead, if every empty disk of the nodes may be used'}
   seen: 'W | cephosd: skipping OSD configuration as no devices matched the storage settings for this node "worker-1"'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: rook-no-matches-kind-version
   says: 'no matches for kind "{kind}" in version'
   in: [rook-ceph-operator, cephcluster]
@@ -102,7 +102,7 @@ messages:
   means: the namespace holds two CephClusters, and Rook serves only the first
   cure: Keep only the CephCluster that owns the running mons; deleting the other one does not touch its daemons. Make a second cluster in a namespace of its own.
   seen: 'skipping deletion of CephCluster "rook-ceph/test". CephCluster CR "rook-ceph" already exists in this namespace. only one cluster cr per namespace is supported.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
 - id: rook-perform-validation-before-cluster-creation-context
   says: 'failed to perform validation before cluster creation{...}context canceled'
   releases: 'rook <1.18.3'
@@ -122,7 +122,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"<daemon>":{"limits":{"memory":"{request}Mi"}}}}}''', if: 'with the daemon concerned'}
   seen: 'User has specified a pod memory limit 512mb below the pod memory request 1024mb in the cluster CR.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/spec.go
 - id: rook-probe-exception-getting-2-no-such-file
   says: 'probe failed: {...}exception getting command descriptions: [Errno 2] No such file'
   in: ['rook-ceph']
@@ -154,7 +154,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch secret {secret} --type merge -p ''{"stringData":{"{key}":"<value>"}}''', if: 'with the value'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, to correct spec.cephConfigFromSecret'}
   seen: 'failed to set Ceph config from secrets: secret "ceph-settings" is missing key "rgw_key"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-spec-cephimage-field-not-declared-schema
   says:
   - '.spec.cephImage: field not declared in schema'
@@ -172,14 +172,14 @@ messages:
   means: 'spec.dataDirHostPath of the CephCluster does not begin with a slash'
   cure: 'Set spec.dataDirHostPath to a whole path, mostly /var/lib/rook.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.dataDirHostPath: Invalid value: "var/lib/rook": spec.dataDirHostPath in body should match ''^/(\S+)'''
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-spec-logcollector-periodicity-body-should-match
   says: 'spec.logCollector.periodicity in body should match'
   lasts: true
   means: 'spec.logCollector.periodicity of the CephCluster is no period that Rook knows'
   cure: 'Set spec.logCollector.periodicity to hourly, daily, weekly or monthly.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.logCollector.periodicity: Invalid value: "12h": spec.logCollector.periodicity in body should match ''^$|^(hourly|daily|weekly|monthly|1h|24h|1d)$'''
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-unknown-field-spec-drivegroups
   says: 'unknown field "spec.driveGroups"'
   lasts: true

@@ -38,7 +38,7 @@ messages:
   means: 'the Deployment of the operator lacks the variable {variable}, so the addresses of the monitors do not reach CSI'
   cure: 'Apply operator.yaml of your release of Rook once more, or upgrade the chart, so that the Deployment gets all its variables.'
   seen: 'failed to update csi cluster config: cannot save csi config due to missing env var "POD_NAMESPACE"'
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/cluster_config.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/cluster_config.go
 - id: rook-ceph-csi-version-job-returned
   says: 'ceph CSI version job returned {code}'
   lasts: true
@@ -48,7 +48,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:<release>"}}''', if: 'with a release that exists for the processors of the nodes'}
   seen: 'E | ceph-csi: failed to reconcile failed to configure ceph csi: invalid csi version: ceph CSI version job returned 1'
-  source: https://github.com/rook/rook/blob/release-1.14/pkg/operator/ceph/csi/spec.go
+  source: https://github.com/rook/rook/blob/v1.14.12/pkg/operator/ceph/csi/spec.go
 - id: rook-configmap-rook-ceph-csi-config-not-found
   says: 'configmap "rook-ceph-csi-config" not found'
   means: the ConfigMap rook-ceph-csi-config, which tells the CSI pods where the mons are, was not made yet or was deleted
@@ -56,7 +56,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   seen: 'MountVolume.SetUp failed for volume "ceph-csi-config": configmap "rook-ceph-csi-config" not found'
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/spec.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/spec.go
 - id: rook-connecting-failed-rados-ret-110
   says: 'connecting failed: rados: ret=-110'
   if: ['CephCluster spec.network.connections.requireMsgr2 = true', 'CephConnection/{ns} spec.monitors has :6789']
@@ -107,7 +107,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes256k"}}}}}''', if: 'if all nodes have kernel 7.0 or later'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type json -p ''[{"op":"add","path":"/spec/security/cephx/allowedCiphers/-","value":"aes"}]''', if: 'otherwise'}
   seen: 'failed to create csi kubernetes secrets: failed to create csi rbd provisioner ceph keyring: failed to create CSI client "client.csi-rbd-provisioner.2" key: failed get-or-create-key client.csi-rbd-provisioner.2: exit status 22'
-  source: https://github.com/rook/rook/blob/master/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: rook-csi-cephfs-provisioner-sa-cannot-resource-csinodes
   says: 'csi-cephfs-provisioner-sa" cannot {verb} resource "csinodes"'
   releases: 'rook <1.15.0'
@@ -192,7 +192,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_DRIVER_NAME_PREFIX":"{old}"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_DRIVER_NAME_PREFIX = {old}']
   seen: 'rbd driver already exists with prefix "rook-ceph", cannot use prefix "storage"'
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/spec.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/spec.go
 - id: rook-driver-name-prefix-should-not-end-dot
   says: 'driver name prefix "{prefix}." should not end with a dot'
   means: CSI_DRIVER_NAME_PREFIX ends with a dot, and Rook adds one itself
@@ -201,7 +201,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_DRIVER_NAME_PREFIX":"{prefix}"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_DRIVER_NAME_PREFIX = {prefix}']
   seen: 'driver name prefix "rook-ceph." should not end with a dot'
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/csi.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/csi.go
 - id: rook-driver-namespace-exists-cannot-imported-into-current
   says: 'Driver "{name}" in namespace "{...}" exists and cannot be imported into the current release'
   means: 'the operator made the Driver {name} before Rook 1.20, and the chart ceph-csi-drivers does not take over what it did not make'
@@ -210,7 +210,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} label drivers.csi.ceph.io {name} app.kubernetes.io/managed-by=Helm --overwrite'}
   - {changes: 'kubectl -n {operator_ns} annotate drivers.csi.ceph.io {name} meta.helm.sh/release-name=ceph-csi-drivers meta.helm.sh/release-namespace={operator_ns} --overwrite'}
   seen: 'Error: INSTALLATION FAILED: Unable to continue with install: Driver "rook-ceph.rbd.csi.ceph.com" in namespace "rook-ceph" exists and cannot be imported into the current release: invalid ownership metadata'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Upgrade/rook-upgrade.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Upgrade/rook-upgrade.md
 - id: rook-empty-monitor-list-cluster-id
   says: 'empty monitor list for cluster ID'
   releases: 'rook >=1.11.2, rook <1.11.3'
@@ -234,7 +234,7 @@ messages:
   seen:
   - 'failed to provision volume with StorageClass "rook-ceph-block": error getting secret rook-csi-rbd-provisioner in namespace rook-ceph: secrets "rook-csi-rbd-provisioner" not found'
   - 'fetching NodeStageSecretRef rook-ceph/rook-csi-rbd-node failed: kubernetes.io/csi: failed to find the secret rook-csi-rbd-node in the namespace rook-ceph with error: secrets "rook-csi-rbd-node" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/csi/secrets.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/secrets.go
 - id: rook-failed-extract-existing-mapping-data-config-map
   says: 'failed to extract existing mapping data from the config map'
   lasts: true
@@ -246,7 +246,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-csi-mapping-config --type merge -p ''{"data":{"csi-mapping-config-json":"[]"}}''', if: 'if nobody knows the right text'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'failed to create pool ID mapping config map: failed to extract existing mapping data from the config map "rook-ceph-csi-mapping-config": failed to unmarshal peer cluster mapping config: unexpected end of JSON input'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/csi/peermap/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/peermap/config.go
 - id: rook-failed-list-unauthorized
   says: 'failed to list {kind}: Unauthorized'
   in: [rook-, csi-]
@@ -280,7 +280,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-csi-config --type merge -p ''{"data":{"csi-cluster-config-json":"[]"}}''', if: 'if nobody knows the right text'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'failed to parse current csi cluster config: failed to parse csi cluster config: invalid character ''}'' looking for beginning of object key string'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/csi/cluster_config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/cluster_config.go
 - id: rook-failed-parse-csi-defaulting
   says: 'failed to parse CSI_{setting}. Defaulting to'
   weak: true
@@ -290,7 +290,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_{setting}":"<value>"}}''', if: 'with a whole number, and a unit for times'}
   seen: 'E | ceph-csi: failed to parse CSI_LEADER_ELECTION_LEASE_DURATION. Defaulting to 2m17s. time: missing unit in duration "137"'
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/csi.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/csi.go
 - id: rook-failed-parse-name-resource
   says: 'failed to parse "- name{...}resource:'
   releases: 'rook <1.20'
@@ -300,7 +300,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   seen: 'W | ceph-csi: failed to parse "- name : csi-provisioner\n  resource:\n   requests:\n      memory: 128Mi\n    cpu: 100m\n". error converting YAML to JSON: yaml: line 5: did not find expected key'
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/util.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/util.go
 - id: rook-failed-parse-port-value
   says: 'failed to parse port value for "{setting}"'
   releases: 'rook <1.20'
@@ -311,7 +311,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"{setting}":"<port>"}}''', if: 'with a port up to 65535'}
   seen: 'failed to configure CSI parameters: error getting CSI RBD liveness metrics port.: failed to parse port value for "CSI_RBD_LIVENESS_METRICS_PORT".: strconv.ParseUint: parsing "none": invalid syntax'
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/util.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/util.go
 - id: rook-failed-parse-value
   says: 'failed to parse value for ''{setting}'''
   releases: 'rook <1.20'
@@ -322,7 +322,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"{setting}":"<choice>"}}''', if: 'with true or false'}
   seen: 'E | ceph-csi: failed to reconcile failed to configure ceph csi: failed to configure CSI parameters: failed to parse value for ''CSI_ENABLE_HOST_NETWORK'': strconv.ParseBool: parsing "": invalid syntax'
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/csi.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/csi.go
 - id: rook-failed-pull-image-cephcsi-3
   says: 'Failed to pull image "{...}cephcsi/cephcsi:3.{version}"'
   lasts: true
@@ -343,7 +343,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'E | ceph-csi: failed to reconcile failed to configure ceph csi: failed to validate CSI parameters: missing csi registrar image'
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/csi.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/csi.go
 - id: rook-flag-provided-but-not-defined
   says: 'flag provided but not defined: -'
   in: [csi-, rook-ceph.]
@@ -395,7 +395,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:<release>"}}''', if: 'with {least} or a later release'}
   seen: 'multus/csi pod networking is applied but the csi version "v3.5.1" does not support it, need at least "v3.6.0"'
-  source: https://github.com/rook/rook/blob/release-1.11/pkg/operator/ceph/csi/spec.go
+  source: https://github.com/rook/rook/blob/v1.11.11/pkg/operator/ceph/csi/spec.go
 - id: rook-no-matches-kind-version-csi-ceph
   says: 'no matches for kind "{kind}" in version "csi.ceph.io/v1"'
   releases: 'rook >=1.18'
@@ -414,7 +414,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} label operatorconfigs.csi.ceph.io {name} app.kubernetes.io/managed-by=Helm --overwrite'}
   - {changes: 'kubectl -n {operator_ns} annotate operatorconfigs.csi.ceph.io {name} meta.helm.sh/release-name=ceph-csi-drivers meta.helm.sh/release-namespace={operator_ns} --overwrite'}
   seen: 'Error: INSTALLATION FAILED: Unable to continue with install: OperatorConfig "ceph-csi-operator-config" in namespace "rook-ceph" exists and cannot be imported into the current release: invalid ownership metadata'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Upgrade/rook-upgrade.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Upgrade/rook-upgrade.md
 - id: rook-port-value-greater-than-65535
   says: 'port value is greater than 65535 for {setting}.'
   lasts: true
@@ -424,7 +424,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"{setting}":"<port>"}}''', if: 'with a port up to 65535'}
   seen: '90800 port value is greater than 65535 for CSI_RBD_LIVENESS_METRICS_PORT.'
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/util.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/util.go
 - id: rook-rbd-map-failed-12-cannot-allocate-memory
   says: 'rbd: map failed: (12) Cannot allocate memory'
   if: ['CephCluster spec.security.cephx.csi.keyType = aes256k']
@@ -444,7 +444,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with 20.2.1 or a later release'}
   seen: 'W | ceph-csi: read affinity disabled for Ceph version v20.2.0'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/csi/ceph_connection.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/ceph_connection.go
 - id: rook-resource-requirement-will-not-applied
   says: 'resource requirement for "{setting}" will not be applied'
   weak: true
@@ -453,7 +453,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   seen: 'W | ceph-csi: resource requirement for "CSI_RBD_PROVISIONER_RESOURCE" will not be applied. error converting YAML to JSON: yaml: line 5: did not find expected key'
-  source: https://github.com/rook/rook/blob/release-1.7/pkg/operator/ceph/csi/util.go
+  source: https://github.com/rook/rook/blob/v1.7.11/pkg/operator/ceph/csi/util.go
 - id: rook-run-cmdreporter-rook-ceph-csi-detect-version
   says: 'failed to run CmdReporter rook-ceph-csi-detect-version'
   releases: 'rook <1.16'
@@ -557,7 +557,7 @@ messages:
   run:
   - {changes: 'kubectl delete networkfences.csiaddons.openshift.io {fence}', if: 'only when it says Unfenced and Succeeded'}
   seen: 'failed to delete rbd network fence for node "worker-2".: timeout out deleting the rbd network fence CR worker-2-rbd-rook-ceph: context deadline exceeded'
-  source: https://github.com/rook/rook/blob/release-1.18/pkg/operator/ceph/cluster/watcher.go
+  source: https://github.com/rook/rook/blob/v1.18.11/pkg/operator/ceph/cluster/watcher.go
 - id: rook-unable-parse-value
   says: 'unable to parse value for ''{setting}'
   releases: 'rook <1.20'
@@ -567,7 +567,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   seen: 'E | ceph-csi: failed to reconcile failed to configure ceph csi: failed to configure CSI parameters: unable to parse value for ''ROOK_CSI_ENABLE_RBD'': strconv.ParseBool: parsing "yes": invalid syntax'
-  source: https://github.com/rook/rook/blob/release-1.19/pkg/operator/ceph/csi/csi.go
+  source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/csi.go
 - id: rook-unable-validate-against-any-security-context
   says: 'unable to validate against any security context constraint'
   in: [rook-ceph, csi-]
@@ -575,7 +575,7 @@ messages:
   means: 'OpenShift does not allow these pods, because no SecurityContextConstraints (SCC) of Rook permit host folders, the host network or devices in this namespace'
   cure: Apply the SecurityContextConstraints from operator-openshift.yaml of Rook with the right namespaces; the Helm charts bring them on OpenShift. The pods then appear by themselves.
   seen: 'Error creating: pods "csi-cephfsplugin-provisioner-5b6959d889-" is forbidden: unable to validate against any security context constraint: [spec.volumes[1]: Invalid value: "hostPath"]'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Getting-Started/ceph-openshift.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Getting-Started/ceph-openshift.md
 - id: rook-unable-validate-against-any-security-context-in-csi-rbdplugin-holder
   says: 'unable to validate against any security context constraint'
   in: [csi-rbdplugin-holder, csi-cephfsplugin-holder]
@@ -631,8 +631,8 @@ messages:
   - 'failed to clean up CephCluster "rook-ceph/rook-ceph": failed to check if volumes exist for CephCluster in namespace "rook-ceph": waiting for csi volume attachments in cluster "rook-ceph" to be cleaned up'
   - 'failed to check if volumes exist. waiting for volume attachments in cluster "rook-ceph" to be cleaned up.'
   source:
-  - https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/controller.go
-  - https://github.com/rook/rook/blob/release-1.7/pkg/operator/ceph/cluster/controller.go
+  - https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
+  - https://github.com/rook/rook/blob/v1.7.11/pkg/operator/ceph/cluster/controller.go
 - id: rook-waiting-csi-volume-attachments-cluster-volumes-still-exist
   says: 'waiting for csi volume attachments in cluster "{name}" to be cleaned up'
   if: ['CephCluster spec.cleanupPolicy.confirmation']
@@ -644,7 +644,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cleanupPolicy":{"confirmation":""}}}''', if: 'if any data is still wanted'}
   - {changes: 'kubectl -n {operator_ns} scale deploy/rook-ceph-operator --replicas=1', if: 'only if nothing is wanted, as the deletion then goes on and wipes the disks'}
   seen: 'waiting for csi volume attachments in cluster "rook-ceph" to be cleaned up'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
 - id: rook-waiting-snapshot-created-csi-driver
   says: 'Waiting for a snapshot {snapshot} to be created by the CSI driver'
   releases: 'rook >=1.20'

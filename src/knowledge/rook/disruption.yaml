@@ -6,7 +6,7 @@ messages:
   cure: 'Bring that OSD back before any node is drained: after OOMKilled raise the memory limit in spec.resources.osd of the CephCluster; attach a missing disk again; make room on its node if the pod is Pending. Replace a dead disk once all PGs are active+clean without it.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'osd "rook-ceph-osd-3" is down on node "worker-1" but no node drain is detected'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-check-pgs-status-update-osds-parsing-regexp
   says: 'failed to check PGs status to update OSDs{...}error parsing regexp'
   if: ['CephCluster spec.disruptionManagement.pgHealthyRegex']
@@ -18,7 +18,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"disruptionManagement":{"pgHealthyRegex":null}}}''', if: 'for the default'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, to correct it'}
   seen: 'W | op-osd: failed to check PGs status to update OSDs, will try updating it again later. error parsing regexp: missing closing ): `^(active\+clean`'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-clusterdisruption-controller-failed-get-node-not-found
   says: 'clusterdisruption-controller: {...}failed to get node "{name}"{...}not found'
   in: [rook-ceph-operator]
@@ -37,7 +37,7 @@ messages:
   means: 'Ceph cannot place the missing copies, as the OSDs meant for them are too full, and Rook allows no drain here before all PGs are clean'
   cure: 'Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then goes on by itself.'
   seen: 'error when evicting pods/"rook-ceph-osd-1-7d9c5b6f4-x2x7k" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-error-when-evicting-pods-rook-ceph-mon
   says: 'error when evicting pods/"rook-ceph-mon-'
   means: one mon is already missing, and the budget rook-ceph-mon-pdb allows no second
@@ -51,7 +51,7 @@ messages:
   cure: 'Wait until the placement groups are active+clean and all OSDs of other hosts are up; the drain then goes on by itself. Drain one failure domain at a time.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'error when evicting pods/"rook-ceph-osd-1-7d9c5b6f4-x2x7k" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-error-when-evicting-pods-rook-scrubbing-found-copies
   says: 'error when evicting pods/"rook-ceph-osd-'
   if: ['Ceph health.checks.PG_DAMAGED.summary.message has inconsistent']
@@ -62,7 +62,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which copy is wrong'}
   seen: 'error when evicting pods/"rook-ceph-osd-1-7d9c5b6f4-x2x7k" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-error-when-evicting-pods-rook-someone-set-flag
   says: 'error when evicting pods/"rook-ceph-osd-'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
@@ -72,7 +72,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover', if: 'when the maintenance is over'}
   seen: 'error when evicting pods/"rook-ceph-osd-1-7d9c5b6f4-x2x7k" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-error-when-evicting-pods-rook-someone-set-flag-nobackfill
   says: 'error when evicting pods/"rook-ceph-osd-'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
@@ -82,7 +82,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill', if: 'when the maintenance is over'}
   seen: 'error when evicting pods/"rook-ceph-osd-1-7d9c5b6f4-x2x7k" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-failed-get-topology-location-label-osd-deployment
   says: 'failed to get the topology location label "{label}" in OSD deployment "{deployment}"'
   means: pools spread their copies by a kind of place that the OSD {deployment} has no label for, so Rook manages no disruption budgets
@@ -92,7 +92,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"failureDomain":"host"}}''', if: 'instead, for each CephBlockPool that asks for it'}
   seen: 'failed to get the topology location label "topology-location-zone" in OSD deployment "rook-ceph-osd-0"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-mon-not-found-quorum-after-timeout-pod
   says: 'mon "{mon}" NOT found in quorum after timeout. Mon pod is not scheduled'
   means: the pod of mon {mon} is Pending, mostly because its node is drained, cordoned or gone, and Rook waits once more before it replaces the mon
@@ -102,14 +102,14 @@ messages:
   - {changes: 'kubectl uncordon <node of the mon>', if: 'if its node is cordoned and the maintenance is over'}
   - {disrupts: 'kubectl delete node <node of the mon>', if: 'only if the node will never return'}
   seen: 'mon "b" NOT found in quorum after timeout. Mon pod is not scheduled. Retrying with a timeout of 600.00 seconds before failover'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-osd-down-pgs-not-clean
   says: 'OSD(s) {...} are down and PGs are not clean'
   means: OSDs are down and data are not yet fully copied, so Rook lets no other failure domain be drained
   cure: Bring the OSDs named there back, or wait until Ceph has copied their data; the budgets rook-ceph-osd-* then go away by themselves and the next drain succeeds.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'OSD(s) [3 4] are down and PGs are not clean. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:48}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-osd-down-pgs-not-clean-osds-flag-nobackfill
   says: 'OSD(s) {...} are down and PGs are not clean'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
@@ -120,7 +120,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill', if: 'when the OSDs are back, or are lost for good'}
   seen: 'OSD(s) [3 4] are down and PGs are not clean. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:48}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-osd-down-pgs-not-clean-osds-flag-norecover
   says: 'OSD(s) {...} are down and PGs are not clean'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
@@ -131,7 +131,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover', if: 'when the OSDs are back, or are lost for good'}
   seen: 'OSD(s) [3 4] are down and PGs are not clean. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:48}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-osd-down-pgs-not-clean-osds-hold-only
   says: 'OSD(s) {...} are down and PGs are not clean'
   if: ['Ceph health.checks.POOL_NO_REDUNDANCY']
@@ -142,7 +142,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'when they are back, for each CephBlockPool with a single copy'}
   seen: 'OSD(s) [3 4] are down and PGs are not clean. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:48}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-osd-down-pgs-not-clean-osds-others-too
   says: 'OSD(s) {...} are down and PGs are not clean'
   if: ['Ceph health.checks.PG_BACKFILL_FULL']
@@ -151,7 +151,7 @@ messages:
   cure: 'Bring the OSDs that are down back. If they are lost, add new ones before anything else.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'OSD(s) [3 4] are down and PGs are not clean. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:48}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-osd-draining-not-yet-safe-destroy
   says: 'osd.{id} is draining; not yet safe-to-destroy'
   weak: true
@@ -161,7 +161,7 @@ messages:
   - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-{id} osd.rook.io/replace-', if: 'to cancel the replacement'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {id}'}
   seen: 'I | op-osd: osd.3 is draining; not yet safe-to-destroy, will re-check next tick'
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/cluster/osd/replace_destroy.go
+  source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/pkg/operator/ceph/cluster/osd/replace_destroy.go
 - id: rook-osds-up-but-pgs-not-clean-previous
   says: 'OSDs are up but PGs are not clean from previous drain event'
   means: the drained node is back, but Ceph still brings its data up to date, and until then no other node may be drained
@@ -170,7 +170,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"disruptionManagement":{"pgHealthyRegex":"<expression>"}}}''', if: 'only if a harmless state keeps the placement groups unclean'}
   seen: 'OSDs are up but PGs are not clean from previous drain event. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+remapped+backfilling Count:5}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-pgs-not-clean-previous-drain-ceph-cannot-place
   says: 'PGs are not clean from previous drain event'
   if: ['Ceph health.checks.PG_BACKFILL_FULL']
@@ -178,7 +178,7 @@ messages:
   means: 'Ceph cannot place the missing copies, as the OSDs meant for them are too full, and Rook allows no next drain before all PGs are clean'
   cure: 'Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then goes on by itself.'
   seen: 'OSDs are up but PGs are not clean from previous drain event. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+remapped+backfill_wait Count:5}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-pgs-not-clean-previous-drain-event
   says: 'PGs are not clean from previous drain event'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
@@ -188,7 +188,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover', if: 'when the maintenance is over'}
   seen: 'OSDs are up but PGs are not clean from previous drain event. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+remapped+backfill_wait Count:5}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-pgs-not-clean-previous-drain-event-statename
   says: 'PGs are not clean from previous drain event{...}StateName:active+clean+snaptrim'
   releases: 'rook <1.18.8'
@@ -208,7 +208,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which copy is wrong'}
   seen: 'OSDs are up but PGs are not clean from previous drain event. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+remapped+backfill_wait Count:5}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-pgs-not-clean-previous-drain-someone-set-flag
   says: 'PGs are not clean from previous drain event'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
@@ -218,7 +218,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill', if: 'when the maintenance is over'}
   seen: 'OSDs are up but PGs are not clean from previous drain event. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+remapped+backfill_wait Count:5}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-pgs-not-clean-previous-drain-someone-set-flag-norebalance
   says: 'PGs are not clean from previous drain event'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norebalance']
@@ -228,4 +228,4 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norebalance', if: 'when the maintenance is over'}
   seen: 'OSDs are up but PGs are not clean from previous drain event. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+remapped+backfill_wait Count:5}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go

@@ -11,14 +11,14 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for the addresses of the mgrs'}
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'for those of the gateways'}
   seen: 'failed to create external metrics endpoint: all ip address are not of same type [192.168.1.10 fd00::10]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/network.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/network.go
 - id: rook-auth-caps-command-failed
   says: '''auth caps {user}'' command failed'
   lasts: true
   means: 'the script could not change the rights of the Ceph user {user}'
   cure: 'Run it with the admin key of the Ceph cluster (--ceph-conf and --keyring), where "ceph status" works. If the text after it says that a capability is unknown, upgrade Ceph or take the script of the Rook release that fits it.'
   seen: 'Execution Failed: ''auth caps client.csi-rbd-node'' command failed. Error: access denied'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-cannot-find-monitoring-endpoint-prometheus-module
   says: 'can''t find monitoring_endpoint, prometheus module might not be enabled'
   means: the mgr module prometheus is off on the external Ceph cluster, so the script finds no address for metrics
@@ -26,14 +26,14 @@ messages:
   run:
   - {changes: 'ceph mgr module enable prometheus', on: 'external-ceph'}
   seen: 'Execution Failed: can''t find monitoring_endpoint, prometheus module might not be enabled, enable the module by running ''ceph mgr module enable prometheus'''
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-cluster-name-not-found-set-flag
   says: 'k8s_cluster_name not found, please set the ''--k8s-cluster-name'' flag'
   lasts: true
   means: 'the script shall renew users that belong to one Kubernetes cluster, and does not know which'
   cure: 'Start create-external-cluster-resources.py with --upgrade again and give the same --k8s-cluster-name as when the users were made; "ceph auth ls" shows it as the end of their names.'
   seen: 'Execution Failed: k8s_cluster_name not found, please set the ''--k8s-cluster-name'' flag'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-create-update-mgr-endpoint-ports-0-port
   says: 'failed to create or update mgr endpoint{...}ports[0].port: Invalid value: 0'
   lasts: true
@@ -58,7 +58,7 @@ messages:
   seen:
   - 'Waiting for a volume to be created either by the external provisioner ''rook-ceph.rbd.csi.ceph.com'' or manually by the system administrator.'
   - 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
-  source: https://github.com/rook/rook/blob/release-1.17/pkg/operator/ceph/csi/controller.go
+  source: https://github.com/rook/rook/blob/v1.17.9/pkg/operator/ceph/csi/controller.go
 - id: rook-datadirhostpath-must-specified
   says: 'dataDirHostPath must be specified'
   means: the CephCluster of the external cluster names no folder in which Rook keeps its settings
@@ -67,14 +67,14 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}'''}
   fix: ['CephCluster spec.dataDirHostPath = /var/lib/rook']
   seen: 'failed to configure external ceph cluster: dataDirHostPath must be specified'
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/cluster/cluster_external.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster_external.go
 - id: rook-does-not-match-data-pools-list
   says: 'doesn''t match from the data-pools list'
   lasts: true
   means: 'the pool given with --cephfs-data-pool-name is not one of the data pools of that filesystem'
   cure: 'Give one of the pools that the message lists, or leave --cephfs-data-pool-name out; the script then takes the first one.'
   seen: 'Execution Failed: Provided data-pool-name: ''myfs-data1'', doesn''t match from the data-pools list: [''myfs-data0'']'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/external/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/external/create-external-cluster-resources.py
 - id: rook-endpointslice-discovery-invalid-ipv4-address
   says: 'EndpointSlice.discovery.k8s.io "{slice}" is invalid: {...}IPv4 address'
   in: [rook-ceph-operator, cephcluster, cephobjectstore]
@@ -115,20 +115,20 @@ messages:
   cure: 'Upgrade Rook to a release that supports the Ceph release of the provider, and set spec.cephVersion.image of the external CephCluster, if it has one, to the same release.'
   look: ['CephCluster spec.cephVersion.image']
   seen: 'external cluster ceph version is a major version higher "20.2.1-0 tentacle" than the local cluster "19.2.3-0 squid", consider upgrading'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/version/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/version/version.go
 - id: rook-external-rados-namespace-deletion-not-supported
   says: 'external rados namespace deletion is not supported'
   weak: true
   means: 'the rados namespace lies in an external cluster, where Rook deletes nothing'
   cure: 'Nothing is lost. If nobody needs its images any more, remove it on the external cluster with rbd namespace remove.'
   seen: 'external rados namespace deletion is not supported, delete it manually'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/radosnamespace/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/radosnamespace/controller.go
 - id: rook-external-subvolume-group-deletion-not-supported
   says: 'external subvolume group deletion is not supported, delete it manually'
   means: the group lies on an external Ceph cluster, where Rook deletes nothing
   cure: The Kubernetes object goes away by itself. Delete the group on the Ceph side only after its volumes are proved unused.
   seen: 'external subvolume group deletion is not supported, delete it manually'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/subvolumegroup/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/subvolumegroup/controller.go
 - id: rook-external-subvolume-group-deletion-not-supported-before-1-19
   says: 'external subvolume group "{group}" deletion is not supported'
   releases: 'rook <1.19'
@@ -147,7 +147,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"crashCollector":{"disable":true}}}'''}
   fix: ['CephCluster spec.crashCollector.disable = true']
   seen: 'failed to configure external ceph cluster: failed to create crash collector kubernetes secret: failed to create "client.crash" ceph keyring: failed get-or-create-key client.crash: exit status 13'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/external/cluster-external.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/external/cluster-external.yaml
 - id: rook-failed-find-rgw-admin-ops-secret
   says: 'failed to find {key_name} "{key}" for rgw admin ops in secret "{secret}"'
   lasts: true
@@ -156,7 +156,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret {secret} --type merge -p ''{"stringData":{"accessKey":"<access-key>","secretKey":"<secret-key>"}}''', if: 'with the keys of the user rgw-admin-ops-user'}
   seen: 'failed to find accessKey "accessKey" for rgw admin ops in secret "rgw-admin-ops-user"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/admin.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/admin.go
 - id: rook-failed-get-address-type-ip
   says: 'failed to get the address type for ip address "{address}"'
   if: ['CephCluster spec.monitoring.externalMgrEndpoints']
@@ -167,7 +167,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to get the addressType: failed to get the address type for ip address "ceph1.example.com": ParseAddr("ceph1.example.com"): unexpected character'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/network.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/network.go
 - id: rook-failed-get-ceph-status-operator-does-not-reach
   says: 'failed to get ceph status.'
   if: ['CephCluster spec.external.enable = true']
@@ -179,7 +179,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'if the key changed'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"true","CSI_ENABLE_HOST_NETWORK":"true"}}''', if: 'if only the nodes reach the mons, up to Rook 1.19'}
   seen: 'E | ceph-cluster-controller: failed to get ceph status. failed to get status. . timed out: exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/external-cluster/external-cluster.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/external-cluster/external-cluster.md
 - id: rook-failed-get-external-mon-quorum-status
   says: 'failed to get external mon quorum status'
   means: the operator reaches none of the mons that the ConfigMap rook-ceph-mon-endpoints lists, or its user may not ask them
@@ -189,7 +189,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if all mons moved'}
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'if permission is denied, with the right key'}
   seen: 'failed to check mon health. failed to get external mon quorum status: mon quorum status failed: exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-failed-list-watchers-cephfs-subvolumename
   says: 'failed to list watchers for cephfs subvolumeName'
   if: ['CephCluster spec.external.enable = true']
@@ -231,13 +231,13 @@ messages:
   run:
   - {reads: 'ceph fs ls', on: 'external-ceph', if: 'for the right name'}
   seen: 'Execution Failed: Filesystem provided, ''myfs'', is not found in the fs-list: [''cephfs'']'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-flag-rbd-data-pool-name-contains
   says: 'flag as the rbd data pool name contains ''.'' or ''_'''
   means: the name of the pool has a dot or an underscore, which names of Kubernetes objects cannot have
   cure: Start create-external-cluster-resources.py again with --alias-rbd-data-pool-name and a name without dot and underscore.
   seen: 'please set the ''--alias-rbd-data-pool-name'' flag as the rbd data pool name contains ''.'' or ''_'''
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-get-controller-publish-secret
   says: 'failed to get controller publish secret from k8s: failed to get secret "{secret}"'
   releases: 'rook >=1.19'
@@ -269,7 +269,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"externalMonIDs":null}}}'''}
   fix: ['CephCluster no spec.mon.externalMonIDs']
   seen: 'ignore external mon IDs in cluster spec: cluster is running in stretch mode'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Advanced/ceph-mon-health.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/ceph-mon-health.md
 - id: rook-invalid-create-external-mode-enabled-cannot-mon
   says: 'invalid create : external mode enabled cannot have mon,dashboard,monitoring,network'
   releases: 'rook <1.13'
@@ -285,20 +285,20 @@ messages:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'with what ceph auth get-key {user} prints on the Ceph side'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: 'failed to configure external ceph cluster: invalid user health checker key for user "client.healthchecker"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster_external.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster_external.go
 - id: rook-ip-enter-addresses-all-ceph-mgrs
   says: 'to IP failed. Please enter the IP addresses of all the ceph-mgrs'
   means: the script cannot turn the host name of a mgr into an address
   cure: Start create-external-cluster-resources.py again with --monitoring-endpoint and the addresses of all mgrs, separated by commas.
   seen: 'Conversion of host: pve1 to IP failed. Please enter the IP addresses of all the ceph-mgrs with the ''--monitoring-endpoint'' flag'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-mandatory-flag-not-found-set-cluster-name
   says: 'mandatory flag not found, please set the ''--k8s-cluster-name'' flag'
   lasts: true
   means: 'the script shall make users for this cluster only (--restricted-auth-permission), and needs a name to tell them apart'
   cure: 'Start create-external-cluster-resources.py again with --k8s-cluster-name and a name of your own for this Kubernetes cluster, besides the pool or filesystem that it may use.'
   seen: 'Execution Failed: mandatory flag not found, please set the ''--k8s-cluster-name'' flag'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-missing-configuration-cluster-id
   says: 'missing configuration for cluster ID "{id}"'
   if: ['CephCluster spec.external.enable = true', 'ConfigMap/rook-ceph-operator-config data.ROOK_USE_CSI_OPERATOR = true']
@@ -330,7 +330,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with the release that the provider runs'}
   seen: 'local cluster ceph version "19.2.1-0 squid" is higher than the external cluster version "18.2.4-0 reef", this must never happen'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/version/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/version/version.go
 - id: rook-no-external-ip-found-exported-service
   says:
   - 'no external IP found in the exported service "{service}"'
@@ -343,7 +343,7 @@ messages:
   seen:
   - 'failed to export service "rook-ceph-mon-a": no external IP found in the exported service "rook-ceph-mon-a.rook-ceph.svc.clusterset.local"'
   - 'failed to export service "rook-ceph-mon-a": no status conditions available in the exported service "rook-ceph-mon-a.rook-ceph.svc.clusterset.local"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/service.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/service.go
 - id: rook-no-monitoring-endpoint-found
   says: 'No ''monitoring-endpoint'' found'
   lasts: true
@@ -352,41 +352,41 @@ messages:
   run:
   - {changes: 'ceph mgr module enable prometheus', on: 'external-ceph'}
   seen: 'Execution Failed: No ''monitoring-endpoint'' found'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/external/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/external/create-external-cluster-resources.py
 - id: rook-not-able-call-admin-ops-api
   says: 'not able to call admin-ops api'
   means: 'the object gateway did not answer within 30 seconds when the script asked it'
   cure: 'See that the gateway runs and that this host reaches its port, then run the script again. A gateway that was just created needs a minute.'
   seen: 'invalid endpoint:, not able to call admin-ops api10.20.0.5:80'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/external/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/external/create-external-cluster-resources.py
 - id: rook-not-part-external-cluster-monitor-quorum-removing
   says: 'is not part of the external cluster monitor quorum, removing it'
   weak: true
   means: 'a monitor of the external cluster is down, and Rook has taken its address from the list that new volumes use'
   cure: 'Bring that monitor back in the external cluster; Rook enters it again by itself.'
   seen: 'I | op-mon: monitor "c" is not part of the external cluster monitor quorum, removing it'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-not-proper-endpoint
   says: 'Not a proper endpoint: {endpoint}'
   lasts: true
   means: 'the address {endpoint} lacks its port'
   cure: 'Give the address as host and port without a scheme, for example 10.20.0.5:8080, or [fd00::5]:8080 for IPv6.'
   seen: 'Execution Failed: Not a proper endpoint: 10.20.0.5'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/external/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/external/create-external-cluster-resources.py
 - id: rook-populate-environment-variable
   says: 'Please populate the environment variable {variable}'
   lasts: true
   means: 'the script import-external-cluster.sh does not see the value {variable} from the Ceph side'
   cure: 'Run create-external-cluster-resources.py with --format bash on the Ceph side, paste all its export lines into the shell, and start the import there with ". import-external-cluster.sh". Take both scripts from the Rook release that runs.'
   seen: 'Please populate the environment variable ROOK_EXTERNAL_FSID'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/import-external-cluster.sh
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/import-external-cluster.sh
 - id: rook-provide-all-topology-flags-pools-failure-domain
   says: 'provide all the topology flags --topology-pools, --topology-failure-domain-label, --topology-failure-domain-values'
   lasts: true
   means: 'the script got only some of the three flags for topology'
   cure: 'Start create-external-cluster-resources.py again with all three, with as many pools as values, in the same order; or leave all of them out.'
   seen: 'Execution Failed: provide all the topology flags --topology-pools, --topology-failure-domain-label, --topology-failure-domain-values'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-provided-pool-does-not-exist
   says: 'The provided pool, ''{pool}'', does not exist'
   means: the pool {pool} given to the script does not exist on the external Ceph cluster
@@ -394,7 +394,7 @@ messages:
   run:
   - {changes: 'ceph osd pool create {pool} && rbd pool init {pool}', on: 'external-ceph', if: 'if the name is right'}
   seen: 'Execution Failed: The provided pool, ''replicapool'', does not exist'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-provided-rados-namespace-contains-upper-case
   says: 'The provided rados Namespace, ''{name}'', contains upper case'
   lasts: true
@@ -403,7 +403,7 @@ messages:
   run:
   - {changes: 'rbd namespace create <pool>/<name>', on: 'external-ceph', if: 'with a name in small letters'}
   seen: 'The provided rados Namespace, ''TenantA'', contains upper case'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-provided-rados-namespace-not-found-pool
   says: 'The provided rados Namespace, ''{name}'', is not found in the pool'
   lasts: true
@@ -412,35 +412,35 @@ messages:
   run:
   - {changes: 'rbd namespace create <pool>/{name}', on: 'external-ceph', if: 'if the name is right'}
   seen: 'The provided rados Namespace, ''tenant-a'', is not found in the pool ''replicapool'''
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-provided-rbd-data-pool-name-does-not-exist
   says: 'Provided rbd_data_pool name, {pool}, does not exist'
   lasts: true
   means: 'with --rbd-metadata-ec-pool-name, --rbd-data-pool-name must name an erasure-coded pool, and the external cluster has none called {pool}'
   cure: 'Give the name of the erasure-coded pool with --rbd-data-pool-name. If {pool} is a replicated pool, leave --rbd-metadata-ec-pool-name out.'
   seen: 'Execution Failed: Provided rbd_data_pool name, replicapool, does not exist'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/external/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/external/create-external-cluster-resources.py
 - id: rook-provided-rbd-ec-metadata-pool-name
   says: 'Provided rbd_ec_metadata_pool name, {pool}, does not exist'
   lasts: true
   means: '--rbd-metadata-ec-pool-name must name a replicated pool, and the external cluster has none called {pool}'
   cure: 'Create a replicated pool for the metadata in the external cluster, give it the application rbd, and pass its name. The erasure-coded pool itself belongs to --rbd-data-pool-name.'
   seen: 'Execution Failed: Provided rbd_ec_metadata_pool name, rbd-meta, does not exist'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/external/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/external/create-external-cluster-resources.py
 - id: rook-provided-rgw-endpoint-invalid-http-status-code
   says: 'The provided rgw endpoint, ''{endpoint}'', is invalid with http status code'
   lasts: true
   means: 'the gateway {endpoint} answers, but refuses the admin user that the script made for Rook'
   cure: 'Give the script the gateway of this very Ceph cluster with --rgw-endpoint, and with multisite its --rgw-realm-name, --rgw-zonegroup-name and --rgw-zone-name, so that the user is made where the gateway looks for it. Upgrade Ceph if it does not know the right info=read.'
   seen: 'The provided rgw endpoint, ''10.0.0.5:8080'', is invalid with http status code: 403'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-provided-topology-pools-different-length
   says: 'The provided topology pools, {...}are of different length'
   lasts: true
   means: 'not every topology pool has its own failure domain value'
   cure: 'Give as many names with --topology-pools as values with --topology-failure-domain-values, in the same order and with commas without blanks.'
   seen: 'Execution Failed: The provided topology pools, ''[''p1'', ''p2'', ''p3'']'', and topology failure domain, ''[''a'', ''b'']'',are of different length, ''3'' and ''2'' respctively'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/external-cluster/topology-for-external-mode.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/external-cluster/topology-for-external-mode.md
 - id: rook-providing-both-rook-external-admin-secret-user
   says: 'Providing both ROOK_EXTERNAL_ADMIN_SECRET and ROOK_EXTERNAL_USER_SECRET is not supported'
   means: both kinds of keys are set in the shell that runs import-external-cluster.sh
@@ -448,13 +448,13 @@ messages:
   run:
   - {changes: 'unset ROOK_EXTERNAL_ADMIN_SECRET', if: 'in the shell of the import'}
   seen: 'Providing both ROOK_EXTERNAL_ADMIN_SECRET and ROOK_EXTERNAL_USER_SECRET is not supported, choose one only.'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/import-external-cluster.sh
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/import-external-cluster.sh
 - id: rook-quorum-status-command-failed
   says: '''quorum_status'' command failed'
   means: 'the script cannot talk to the monitors of the external Ceph cluster'
   cure: 'Run it on a host of that cluster where ceph status works, or inside cephadm shell. Elsewhere pass --ceph-conf and --keyring with copies of ceph.conf and of the admin''s keyring.'
   seen: 'Execution Failed: ''quorum_status'' command failed.'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/external/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/external/create-external-cluster-resources.py
 - id: rook-rgw-admin-ops-user-not-found
   says: '"rgw-admin-ops-user" not found'
   lasts: true
@@ -484,7 +484,7 @@ messages:
   run:
   - {reads: 'curl -sS -m 10 {endpoint}', on: 'the machine of the script', if: 'on the machine of the script'}
   seen: 'Execution Failed: unable to connect to endpoint: 172.17.0.7:9283, failed error: connection refused'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-unsupported-external-ceph-version
   says:
   - 'unsupported external ceph version "{version} {name}"'
@@ -495,8 +495,8 @@ messages:
   - 'failed to validate ceph version between external and local: unsupported external ceph version "14.2.22-0 nautilus", need at least octopus'
   - 'failed to validate ceph version between external and local: unsupported ceph version "14.2.22-0 nautilus", need at least octopus, delete your cluster CR and create a new one with a correct ceph version'
   source:
-  - https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/version/version.go
-  - https://github.com/rook/rook/blob/release-1.9/pkg/operator/ceph/version/version.go
+  - https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/version/version.go
+  - https://github.com/rook/rook/blob/v1.9.13/pkg/operator/ceph/version/version.go
 - id: rook-v2-address-type-not-present-port-enable
   says: '''v2'' address type not present, and ''v2-port-enable'' flag is provided'
   lasts: true
@@ -505,7 +505,7 @@ messages:
   run:
   - {changes: 'ceph mon enable-msgr2', on: 'external-ceph'}
   seen: 'Execution Failed: ''v2'' address type not present, and ''v2-port-enable'' flag is provided'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-waiting-connection-info-external-cluster
   says:
   - 'waiting for connection info of the external cluster'
@@ -516,8 +516,8 @@ messages:
   - 'waiting for connection info of the external cluster. retrying in 1m0s.'
   - 'I | op-mon: waiting for the csi connection info of the external cluster. retrying in 1m0s.'
   source:
-  - https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/cluster_info.go
-  - https://github.com/rook/rook/blob/release-1.7/pkg/operator/ceph/cluster/mon/config.go
+  - https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/cluster_info.go
+  - https://github.com/rook/rook/blob/v1.7.11/pkg/operator/ceph/cluster/mon/config.go
 - id: rook-waiting-radosnamespace-get-created
   says: 'waiting for radosNamespace to get created'
   releases: 'rook <1.20.4'
@@ -542,7 +542,7 @@ messages:
   run:
   - {reads: 'ceph orch ps --daemon-type rgw', on: 'external-ceph', if: 'if cephadm runs it, for its gateways'}
   seen: 'The provided rgw Endpoint, ''10.20.0.5:80'', is invalid. We are validating by calling the adminops api through rgw-endpoint and validating the cluster_id '''' is equal to the ceph cluster fsid ''6357d39c'''
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/external/create-external-cluster-resources.py
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/external/create-external-cluster-resources.py
 - id: rook-x509-certificate-signed-unknown-authority
   says: 'x509: certificate signed by unknown authority'
   in: [rook-ceph-operator, cephobjectstore, objectbucketclaim]

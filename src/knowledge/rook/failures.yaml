@@ -26,7 +26,7 @@ failures:
   lacks: []
   alone: true
   seen: 'stderr: failed to read label for /dev/vg/lv: (5) Input/output error'
-  source: https://github.com/ceph/ceph/blob/main/src/os/bluestore/bluestore_tool.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/bluestore_tool.cc
 - id: rook-disk-search-unlisted
   step: disk-search
   says: ['no disk found with OSD ID']
@@ -48,7 +48,7 @@ failures:
   means: Ceph is in HEALTH_ERR, and Rook upgrades no such cluster
   cure: repair what is HEALTH_ERR; do not set skipUpgradeChecks instead
   seen: ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-upgrade-version
   step: upgrade
   says: ['does not meet the minimum version']
@@ -58,7 +58,7 @@ failures:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a release that this Rook supports, not older than the one that runs'}
   seen: 'failed the ceph version check: the version does not meet the minimum version "19.2.0-0 squid"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/version/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/version/version.go
 - id: rook-upgrade-allowunsupported-must-set
   step: upgrade
   says: ['allowUnsupported must be set']
@@ -76,7 +76,7 @@ failures:
   means: the version of the new image could not be read
   cure: 'get the job rook-ceph-detect-version to end: set spec.cephVersion.image to a Ceph image that can be pulled, correct spec.placement.mon if its pod is Pending, or repair the pod network of its node'
   seen: 'failed the ceph version check: ceph version job returned failure with retcode 127. stdout: . stderr: ceph: command not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-upgrade-quorum
   step: upgrade
   says: ['waiting for monitors to reach quorum']
@@ -92,7 +92,7 @@ failures:
   means: Ceph does not let the next daemon be stopped, or the last one is not back
   cure: see the daemon that the error names, and what of its kind is down
   seen: 'failed to check if deployment "rook-ceph-osd-5" can be updated. max retries exceeded, last err: deployment rook-ceph-osd-5 cannot be stopped. exit status 16'
-  source: https://github.com/rook/rook/blob/release-1.3/pkg/operator/ceph/cluster/mon/util.go
+  source: https://github.com/rook/rook/blob/v1.3.11/pkg/operator/ceph/cluster/mon/util.go
 - id: rook-operator-start-no-matches-kind
   step: operator-start
   says: ['no matches for kind', 'could not find the requested resource']
@@ -112,7 +112,7 @@ failures:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   lacks: [OperatorMay]
   seen: 'configmaps "rook-ceph-operator-config" is forbidden: User "system:serviceaccount:rook-ceph:rook-ceph-system" cannot get resource "configmaps" in API group "" in the namespace "rook-ceph"'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/common.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-operator-start-i-o-timeout
   step: operator-start
   says: ['i/o timeout', 'no route to host', 'connection refused', 'context deadline exceeded']
@@ -120,7 +120,7 @@ failures:
   cure: 'repair the way from its node to the API server''s Service address'
   lacks: [NodeUp, PodReached]
   seen: 'Get "https://10.96.0.1:443/version": dial tcp 10.96.0.1:443: i/o timeout'
-  source: https://github.com/rook/rook/blob/release-1.20/cmd/rook/rook/rook.go
+  source: https://github.com/rook/rook/blob/v1.20.6/cmd/rook/rook/rook.go
 - id: rook-operator-start-panic
   step: operator-start
   says: ['panic:', 'fatal error:', '[signal SIG']
@@ -140,7 +140,7 @@ failures:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<certificate file> --key=<key file> --dry-run=client -o yaml | kubectl apply -f -', if: 'for the type kubernetes.io/tls'}
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=cert=<file> --dry-run=client -o yaml | kubectl apply -f -', if: 'for the type Opaque, with certificate and key in one file'}
   seen: 'MountVolume.SetUp failed for volume "rook-ceph-rgw-cert" : references non-existent secret key: cert'
-  source: https://github.com/kubernetes/kubernetes/blob/master/pkg/volume/secret/secret.go
+  source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/secret/secret.go
 - id: rook-gateway-certificate-not-found
   step: gateway-certificate
   says: ['not found']
@@ -150,7 +150,7 @@ failures:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<certificate file> --key=<key file>', if: 'with the certificate and its key in files'}
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<secret>"}}}''', if: 'instead, if the name is wrong'}
   seen: 'MountVolume.SetUp failed for volume "rook-ceph-rgw-cert" : secret "tls" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-gateway-certificate-expired-not-yet-valid
   step: gateway-certificate
   says: ['has expired or is not yet valid']
@@ -170,7 +170,7 @@ failures:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<chain file> --key=<key file> --dry-run=client -o yaml | kubectl apply -f -', if: 'for a Secret of the type kubernetes.io/tls, with certificate and CA in one file'}
   serves: true
   seen: 'Get "https://rook-ceph-rgw-my-store.rook-ceph.svc:443/admin/user?format=json": tls: failed to verify certificate: x509: certificate signed by unknown authority'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Object-Storage/ceph-object-store-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Object-Storage/ceph-object-store-crd.md
 - id: rook-gateway-certificate-valid
   step: gateway-certificate
   says: ['is valid for']
@@ -180,7 +180,7 @@ failures:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"hosting":{"advertiseEndpoint":{"dnsName":"<host>","port":443,"useTls":true}}}}''', if: 'from Rook 1.15 on, with a name that the certificate has, if securePort is 443'}
   serves: true
   seen: 'Get "https://rook-ceph-rgw-my-store.rook-ceph.svc:443/admin/user": x509: certificate is valid for s3.example.org, not rook-ceph-rgw-my-store.rook-ceph.svc'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Object-Storage-RGW/object-storage.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Object-Storage-RGW/object-storage.md
 - id: rook-gateway-certificate-no-tls-certificates-found
   step: gateway-certificate
   says: ['no TLS certificates found']
@@ -189,7 +189,7 @@ failures:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<secret>"}}}''', if: 'with the Secret of the certificate'}
   seen: 'failed to start rgw pods: failed to create rgw deployment: no TLS certificates found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-gateway-certificate-ssl-handshake-failed
   step: gateway-certificate
   says: ['ssl handshake failed']
@@ -200,7 +200,7 @@ failures:
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw', if: 'when the Secret has the new certificate'}
   serves: true
   seen: 'ssl handshake failed: http request (SSL routines)'
-  source: https://github.com/ceph/ceph/blob/main/src/rgw/rgw_asio_frontend.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: rook-gateway-certificate-x509
   step: gateway-certificate
   says: ['x509:']
@@ -211,7 +211,7 @@ failures:
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw', if: 'when the Secret has the new certificate'}
   serves: true
   seen: 'Get "https://rook-ceph-rgw-my-store.rook-ceph.svc:443": x509: certificate relies on legacy Common Name field, use SANs instead'
-  source: https://github.com/kubernetes/apiserver/blob/master/pkg/util/x509metrics/server_cert_deprecations.go
+  source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/util/x509metrics/server_cert_deprecations.go
 - id: rook-reconcile-waiting-monitors-reach-quorum
   step: reconcile
   says: ['waiting for monitors to reach quorum']
@@ -236,14 +236,14 @@ failures:
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   seen: 'invalid configmap "rook-config-override": config data must end with a trailing newline'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-reconcile-refusing-upgrade
   step: reconcile
   says: ['refusing to upgrade']
   means: Ceph is not healthy, and Rook does not upgrade an unhealthy cluster
   cure: repair what is HEALTH_ERR; do not set skipUpgradeChecks instead
   seen: ceph status in namespace rook-ceph is not healthy, refusing to upgrade
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-reconcile-ceph-version-job
   step: reconcile
   says: ['ceph version job']
@@ -252,7 +252,7 @@ failures:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to reconcile CephCluster "rook-ceph/rook-ceph". failed the ceph version check: failed to complete ceph version job: context canceled'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-reconcile-failed-ceph-version-check
   step: reconcile
   says: ['failed the ceph version check']
@@ -261,7 +261,7 @@ failures:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a release that this Rook supports, not older than the one that runs'}
   seen: 'failed the ceph version check: failed to detect ceph image version: failed to extract ceph version: failed to parse version from: ""'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-reconcile-no-matches-kind
   step: reconcile
   says: ['no matches for kind']
@@ -270,7 +270,7 @@ failures:
   run:
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'unless Helm manages the CRDs'}
   seen: 'failed to get informer from cache: no matches for kind "CephObjectStoreAccount" in version "ceph.rook.io/v1"'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Upgrade/rook-upgrade.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Upgrade/rook-upgrade.md
 - id: rook-reconcile-forbidden
   step: reconcile
   says: ['is forbidden']
@@ -279,7 +279,7 @@ failures:
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   seen: 'failed to save command output to ConfigMap. failed to determine if ConfigMap rook-ceph-detect-version is preexisting. configmaps "rook-ceph-detect-version" is forbidden: User "system:serviceaccount:storage:rook-ceph-cmd-reporter" cannot get resource "configmaps" in API group "" in the namespace "storage"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/util/cmdreporter.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/util/cmdreporter.go
 - id: rook-reconcile-no-such-host
   step: reconcile
   says: ['no such host']
@@ -302,14 +302,14 @@ failures:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to loosen spec.placement'}
   seen: 'failed to schedule monitor: failed to schedule canary pod(s)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-reconcile-timed-out
   step: reconcile
   says: ['timed out']
   means: a Ceph command got no answer
   cure: 'bring back what does not answer: the quorum, the mgr, or inactive placement groups'
   seen: 'failed to update OSD deployment "rook-ceph-osd-3": timed out waiting on deployment "rook-ceph-osd-3"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/deployment.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/deployment.go
 - id: rook-reconcile-context-deadline-exceeded
   step: reconcile
   says: ['context deadline exceeded']

@@ -8,7 +8,7 @@ faults:
   cure: 'Take spec.storage.migration.confirmation out of the CephCluster at once, and wait until all placement groups are active+clean. No release up to 1.20.6 mends it; confirm a migration only in clusters whose OSDs all lie on PersistentVolumeClaims.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"migration":{"confirmation":null}}}}'''}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/migrate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/migrate.go
 - id: osds-migrated-by-old-confirmation
   releases: 'rook >=1.16.0, rook <1.16.2'
   if: ['CephCluster spec.storage.store.updateStore = yes-really-update-store', 'CephCluster no spec.storage.store.type', 'CephCluster no spec.storage.migration.confirmation']

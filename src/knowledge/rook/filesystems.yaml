@@ -5,7 +5,7 @@ messages:
   means: 'spec.metadataServer.activeCount of the CephFilesystem is 0, and a filesystem needs at least one MDS'
   cure: 'Set spec.metadataServer.activeCount to 1. To stop a filesystem for a while, scale the Deployments of its MDS to 0 instead.'
   seen: 'CephFilesystem.ceph.rook.io "myfs" is invalid: spec.metadataServer.activeCount: Invalid value: 0: spec.metadataServer.activeCount in body should be greater than or equal to 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-activecount-body-should-less-than-equal-10
   says: 'activeCount in body should be less than or equal to 10'
   releases: 'rook <1.13.2'
@@ -28,7 +28,7 @@ messages:
   means: the CephFilesystem that the CephFilesystemSubVolumeGroup names does not exist or is not ready
   cure: Correct spec.filesystemName by recreating the group (the field is fixed), or repair the CephFilesystem; the group then comes by itself.
   seen: 'failed to fetch ceph filesystem "myfs", cannot create subvolume group "group-a"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/subvolumegroup/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/subvolumegroup/controller.go
 - id: rook-cannot-unmarshal-number-into-go-struct-field
   says: 'cannot unmarshal number {number} into Go struct field {...}gid of type int'
   releases: 'rook <1.16.7'
@@ -55,7 +55,7 @@ messages:
   means: 'Ceph did not remove the filesystem, and Rook deleted only its CephFilesystem, so the data and pools are still there'
   cure: 'If the data is needed, make the CephFilesystem again with the same name and pools; Rook takes the filesystem over. Otherwise the rest of the line tells what holds Ceph back.'
   seen: 'continuing to remove filesystem CR even though removal failed. failed to delete ceph fs myfs: exit status 22'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/filesystem.go
 - id: rook-creation-multiple-filesystems-disabled
   says: 'Creation of multiple filesystems is disabled'
   lasts: true
@@ -72,7 +72,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume ls {filesystem} --group_name {group}'}
   seen: 'failed to delete ceph filesystem subvolume group "group-a", remove the subvolumes first: exit status 39'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/subvolumegroup/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/subvolumegroup/controller.go
 - id: rook-duplicate-pool-name-data-spec
   says: 'duplicate pool name "{pool}" in the data pool spec'
   lasts: true
@@ -82,7 +82,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
   seen: 'E | ceph-file-controller: duplicate pool name "data0" in the data pool spec'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/filesystem.go
 - id: rook-duplicate-pool-names-data-spec
   says: 'duplicate pool names in the data pool spec'
   means: two entries of spec.dataPools of the CephFilesystem have the same name
@@ -91,7 +91,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
   seen: 'invalid object filesystem "myfs" arguments: duplicate pool names in the data pool spec'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/filesystem.go
 - id: rook-error-mds-id-not-present-map
   says: 'Error: MDS ID not present in MDS map'
   in: [rook-ceph-mds]
@@ -102,7 +102,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if the MDS is starved'}
   seen: 'Liveness probe failed: Error: MDS ID not present in MDS map'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/mds/livenessprobe.sh
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/mds/livenessprobe.sh
 - id: rook-error-when-evicting-pods-rook-ceph-mds
   says: 'error when evicting pods/"rook-ceph-mds-{fs}-a-{pod}"'
   if: ['PodDisruptionBudget/rook-ceph-mds-{fs} status.expectedPods = 1']
@@ -130,7 +130,7 @@ messages:
   cure: 'Get the pods rook-ceph-mds-{fs} to run. If a pod is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise the memory limit in spec.metadataServer.resources. The group is then made by itself.'
   look: ['Pods {ns} app=rook-ceph-mds,rook_file_system={fs}']
   seen: 'failed to create or update ceph filesystem subvolume group "csi": failed to create subvolume group "csi" in filesystem "myfs". : exit status 110'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/subvolumegroup.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/subvolumegroup.go
 - id: rook-failed-create-subvolume-group-filesystem-no-manager-active
   says: 'failed to create subvolume group "{group}" in filesystem "{fs}"'
   if: ['Ceph no mgrmap.available']
@@ -138,14 +138,14 @@ messages:
   cure: Get a mgr to run. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The group is then made by itself.
   look: ['Pods {ns} app=rook-ceph-mgr']
   seen: 'failed to create or update ceph filesystem subvolume group "csi": failed to create subvolume group "csi" in filesystem "myfs". : exit status 110'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/subvolumegroup.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/subvolumegroup.go
 - id: rook-failed-create-subvolume-group-filesystem-osd-full-nothing
   says: 'failed to create subvolume group "{group}" in filesystem "{fs}"'
   if: ['Ceph health.checks.OSD_FULL']
   means: 'an OSD is full, so nothing can be written to the filesystem {fs}'
   cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The group is then made by itself.'
   seen: 'failed to create or update ceph filesystem subvolume group "csi": failed to create subvolume group "csi" in filesystem "myfs". : exit status 110'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/subvolumegroup.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/subvolumegroup.go
 - id: rook-failed-create-subvolume-group-filesystem-still-starting-one
   says: 'failed to create subvolume group "{group}" in filesystem "{fs}"'
   if: ['Ceph health.checks.FS_DEGRADED']
@@ -153,7 +153,7 @@ messages:
   cure: 'See the state of the ranks. In replay, resolve or rejoin wait some minutes; if a rank is failed, get one more MDS pod to run. The group is then made by itself.'
   look: ['Pods {ns} app=rook-ceph-mds,rook_file_system={fs}']
   seen: 'failed to create or update ceph filesystem subvolume group "csi": failed to create subvolume group "csi" in filesystem "myfs". : exit status 110'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/subvolumegroup.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/subvolumegroup.go
 - id: rook-failed-fail-mds-exit-status-1
   says: 'failed to fail mds {gid}: exit status 1'
   if: ['Ceph health.checks.MDS_TRIM']
@@ -161,7 +161,7 @@ messages:
   means: 'Ceph lets nobody stop an MDS whose journal or cache has grown too large, because the next MDS would need very long to take over'
   cure: 'Wait until the warnings MDS_TRIM and MDS_CACHE_OVERSIZED are gone, which needs a running MDS with enough memory and a metadata pool without inactive PGs. The operator then goes on by itself.'
   seen: 'failed to fail mds agent in up:standby-replay state: failed to fail MDS "media-b" for filesystem "media" in up:standby-replay state: failed to fail mds 4123: exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-failed-fail-mds-exit-status-ceph-lets-nobody
   says: 'failed to fail mds {gid}: exit status 1'
   if: ['Ceph health.checks.MDS_CACHE_OVERSIZED']
@@ -169,7 +169,7 @@ messages:
   means: 'Ceph lets nobody stop an MDS whose journal or cache has grown too large, because the next MDS would need very long to take over'
   cure: 'Wait until the warnings MDS_TRIM and MDS_CACHE_OVERSIZED are gone, which needs a running MDS with enough memory and a metadata pool without inactive PGs. The operator then goes on by itself.'
   seen: 'failed to fail mds agent in up:standby-replay state: failed to fail MDS "media-b" for filesystem "media" in up:standby-replay state: failed to fail mds 4123: exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-failed-get-mds-id-rank-0
   says: 'failed to get mds id from rank 0'
   means: 'the filesystem has no active MDS, and Rook updates MDSes only while one serves it'
@@ -178,7 +178,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} joinable true', if: 'if someone took the filesystem down and that work is over'}
   seen: 'failed to upgrade MDS cluster for filesystem "myfs": failed to get mds id from rank 0: failed to get mds gid from rank 0'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/mds/mds.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/mds/mds.go
 - id: rook-failed-list-subvolumegroups-filesystem-exit-status-2
   says: 'failed to list subvolumegroups in filesystem "{fs}": exit status 2'
   releases: 'rook >=1.9.6, rook <1.10.13'
@@ -216,7 +216,7 @@ messages:
   means: 'the filesystem has several active MDSes, and for the upgrade Rook leaves only one, but the others did not stop in time'
   cure: 'Wait; Rook tries again, and ranks in up:stopping first hand their clients and their cache over. If one stays there for long, see the log of its MDS pod, and whether the metadata pool answers. Do not delete MDS pods meanwhile.'
   seen: 'failed to upgrade MDS cluster for filesystem "myfs": failed waiting for active ranks to be 1: max command retries exceeded'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/mds/mds.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/mds/mds.go
 - id: rook-get-probe-defaults
   says: GetProbeWithDefaults(
   releases: rook <1.17.7
@@ -242,7 +242,7 @@ messages:
   - '[WRN] MDS_INSUFFICIENT_STANDBY: insufficient standby MDS daemons available'
   source:
   - https://github.com/rook/rook/issues/17372
-  - https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
+  - https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: rook-invalid-update-filesystem-name-cannot-changed
   says: 'invalid update: filesystem name cannot be changed'
   releases: 'rook <1.13'
@@ -257,7 +257,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
   seen: 'failed to create filesystem "myfs": at least one data pool must be specified'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/filesystem.go
 - id: rook-least-one-data-pool-required
   says: 'at least one data pool is required'
   means: the CephFilesystem names no data pool
@@ -265,7 +265,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
   seen: 'invalid object filesystem "myfs" arguments: at least one data pool is required'
-  source: https://github.com/rook/rook/blob/master/pkg/daemon/ceph/client/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-liveness-probe-failed
   says: 'Liveness probe failed'
   in: [rook-ceph-mds]
@@ -300,7 +300,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"<size>"}}}}}''', if: 'if it is killed in this state'}
   seen: 'failed to check if rook-ceph-mds-media-a was ok to continue: max retries exceeded, last err: mds media-a is up:replay, bad state'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/status.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/status.go
 - id: rook-max-retries-exceeded-last-mds-not-found
   says: 'max retries exceeded, last err: mds {mds} not found in fsmap'
   means: 'the updated MDS {mds} has not reported to the monitors, and no other MDS stands by'
@@ -309,7 +309,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"activeStandby":true}}}''', if: 'when the MDS runs again'}
   seen: 'failed to check if rook-ceph-mds-media-a was ok to continue: max retries exceeded, last err: mds media-a not found in fsmap, this likely means mdss are transitioning between active and standby states'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/status.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/status.go
 - id: rook-mds-all-down
   says: 'MDS_ALL_DOWN'
   if: ['Object spec.metadataServer.startupProbe.probe']
@@ -328,7 +328,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"activeCount":1}}}'''}
   seen: 'invalid object filesystem "myfs" arguments: MetadataServer.ActiveCount must be at least 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/filesystem.go
 - id: rook-not-found
   says: '[[: not found'
   in: [rook-ceph-mds]
@@ -349,7 +349,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is to mend the warnings'}
   seen: 'failed to upgrade MDS cluster for filesystem "media": failed setting active mds count to 1: failed to set filesystem media num mds ranks (max_mds) to 1: exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-num-mds-ranks-max-exit-ceph-lets-nobody
   says: 'num mds ranks (max_mds) to {count}: exit status 1'
   if: ['Ceph health.checks.MDS_CACHE_OVERSIZED']
@@ -359,7 +359,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is to mend the warnings'}
   seen: 'failed to upgrade MDS cluster for filesystem "media": failed setting active mds count to 1: failed to set filesystem media num mds ranks (max_mds) to 1: exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-num-mds-ranks-max-exit-ceph-lets-nobody-change
   says: 'num mds ranks (max_mds) to {count}: exit status 1'
   if: ['Ceph health.checks.MDS_CLIENT_RECALL']
@@ -369,7 +369,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is to mend the warnings'}
   seen: 'failed to upgrade MDS cluster for filesystem "media": failed setting active mds count to 1: failed to set filesystem media num mds ranks (max_mds) to 1: exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-num-mds-ranks-max-exit-ceph-lets-nobody-change-number
   says: 'num mds ranks (max_mds) to {count}: exit status 1'
   if: ['Ceph health.checks.MDS_CLIENT_LATE_RELEASE']
@@ -379,7 +379,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is to mend the warnings'}
   seen: 'failed to upgrade MDS cluster for filesystem "media": failed setting active mds count to 1: failed to set filesystem media num mds ranks (max_mds) to 1: exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-num-mds-ranks-max-exit-ceph-lets-nobody-change-number-active
   says: 'num mds ranks (max_mds) to {count}: exit status 1'
   if: ['Ceph health.checks.MDS_SLOW_METADATA_IO']
@@ -389,7 +389,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is to mend the warnings'}
   seen: 'failed to upgrade MDS cluster for filesystem "media": failed setting active mds count to 1: failed to set filesystem media num mds ranks (max_mds) to 1: exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-num-mds-ranks-max-exit-status-1
   says: 'num mds ranks (max_mds) to {count}: exit status 1'
   weak: true
@@ -398,14 +398,14 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is to mend the warnings'}
   seen: 'failed to upgrade MDS cluster for filesystem "media": failed setting active mds count to 1: failed to set filesystem media num mds ranks (max_mds) to 1: exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-number-active-mds-ranks-not-desired
   says: 'number of active mds ranks is not as desired'
   means: 'Rook wants to remove MDSes that are too many, but the filesystem does not have the wanted number of active ones, and would stand still'
   cure: 'Bring the filesystem back to health first; Rook removes the superfluous MDSes at its next turn. Do not delete their Deployments by hand before.'
   look: ['Pods {ns} app=rook-ceph-mds']
   seen: 'number of active mds ranks is not as desired. it is potentially unsafe to continue with extraneous mds deletion, so stopping. USER should delete undesired mds daemons once filesystem myfs is healthy.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/mds/mds.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/mds/mds.go
 - id: rook-one-more-filesystems-currently-degraded
   says: 'one or more filesystems is currently degraded'
   lasts: true
@@ -416,7 +416,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"<size>"}}}}}''', if: 'if the MDS is killed for lack of memory'}
   - {disrupts: 'kubectl -n {ns} set resources deployment -l app=rook-ceph-mds,rook_file_system={filesystem} -c mds --limits=memory=<size>', if: 'and'}
   seen: 'retrying after 15s, last error: deployment rook-ceph-mds-cephfs-a cannot be stopped. . Error EBUSY: one or more filesystems is currently degraded: exit status 16'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/MDSMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MDSMonitor.cc
 - id: rook-only-one-pinning-type-can-set-time
   says: 'only one pinning type can be set at a time'
   lasts: true
@@ -425,7 +425,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystemsubvolumegroup <name>', if: 'to leave one kind in spec.pinning'}
   seen: 'failed to pin filesystem subvolume group "csi": only one pinning type can be set at a time'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/subvolumegroup.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/subvolumegroup.go
 - id: rook-only-one-pinning-type-should-set
   says: 'only one pinning type should be set'
   lasts: true
@@ -434,7 +434,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystemsubvolumegroup <name>', if: 'to correct spec.pinning'}
   seen: 'CephFilesystemSubVolumeGroup.ceph.rook.io "group-a" is invalid: spec.pinning: Invalid value: "object": only one pinning type should be set'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-preservepoolsondelete-currently-set-true-deprecated
   says: 'preservePoolsOnDelete (currently set ''true'') has been deprecated'
   weak: true
@@ -443,7 +443,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"preserveFilesystemOnDelete":true,"preservePoolsOnDelete":null}}''', if: 'if filesystem and pools shall stay'}
   seen: 'preservePoolsOnDelete (currently set ''true'') has been deprecated in favor of preserveFilesystemOnDelete (currently set ''false'') due to data loss concerns so Rook will assume preserveFilesystemOnDelete ''true'''
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/controller.go
 - id: rook-refusing-upgrade-either-fix
   says: 'refusing to upgrade. Either fix the'
   if: ['Ceph health.checks.MDS_ALL_DOWN']
@@ -451,7 +451,7 @@ messages:
   cure: Get the MDS pods to run first. If a pod is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise the memory limit in spec.metadataServer.resources. If the filesystem was given up on purpose, remove its CephFilesystem properly. The upgrade starts afterwards.
   look: ['Pods {ns} app=rook-ceph-mds']
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: rook-resize-subvolume-group-filesystem-exit-status-22
   says: 'failed to resize subvolume group "{group}" in filesystem "{fs}"{...}exit status 22'
   lasts: true
@@ -461,7 +461,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":"<size>"}}''', if: 'with a size above bytes_used'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolumegroup info {fs} {group}'}
   seen: 'failed to create subvolume group "csi" in filesystem "myfs": failed to resize subvolume group "csi" in filesystem "myfs". : exit status 22'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/volumes/fs/operations/group.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/group.py
 - id: rook-skipping-reconcile-mds-daemon
   says: 'skipping reconcile for mds daemon "{mds}" with'
   means: 'somebody put the label ceph.rook.io/do-not-reconcile on the Deployment of MDS {mds}, so the operator leaves it as it is'
@@ -469,7 +469,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-mds-{mds} ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
   seen: 'W | ceph-file-controller: skipping reconcile for mds daemon "myfs-a" with "ceph.rook.io/do-not-reconcile" label'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/mds/mds.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/mds/mds.go
 - id: rook-subvolumegroup-reconcile-ceph-filesystem-sub-volume
   says: 'subvolumegroup.(*ReconcileCephFilesystemSubVolumeGroup)'
   releases: 'rook <1.18.8'
@@ -496,7 +496,7 @@ messages:
   cure: 'Get all placement groups active first, by bringing back OSDs that are down. The filesystem then goes on by itself; do not delete its MDS or pools.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'failed to create filesystem "myfs": timeout waiting for number active mds daemons for filesystem "myfs": timed out waiting for the condition'
-  source: https://github.com/ceph/ceph/blob/main/doc/cephfs/troubleshooting.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/troubleshooting.rst
 - id: rook-timeout-waiting-number-active-mds-daemons-filesystem
   says: 'timeout waiting for number active mds daemons for filesystem "{fs}"'
   lasts: true
@@ -504,7 +504,7 @@ messages:
   cure: 'See in "ceph fs status" which rank is not active. Start the MDS pods that are down; if a rank hangs in stopping or replay, let clients unmount or wait until it is done. The operator then goes on by itself. Do not fail the last active MDS.'
   look: ['Pods {ns} app=rook-ceph-mds,rook_file_system={fs}']
   seen: 'failed to upgrade MDS cluster for filesystem "myfs": failed waiting for active ranks to be 1: timeout waiting for number active mds daemons for filesystem "myfs" to become "1"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-timeout-waiting-number-active-mds-osd-full-no-can
   says: 'timeout waiting for number active mds daemons'
   if: ['Ceph health.checks.OSD_FULL']
@@ -512,7 +512,7 @@ messages:
   means: 'an OSD is full, so no MDS can write its journal and become active'
   cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then goes on by itself.'
   seen: 'failed to create filesystem "myfs": timeout waiting for number active mds daemons for filesystem "myfs" to become 1: timed out waiting for the condition'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/filesystem.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-timeout-waiting-number-active-mds-rank-filesystem-marked
   says: 'timeout waiting for number active mds daemons'
   if: ['Ceph health.checks.MDS_DAMAGE.summary.message has daemon']
@@ -523,7 +523,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'before any repair, with the damaged rank, and then copy the file out of the toolbox'}
   seen: 'failed to create filesystem "myfs": timeout waiting for number active mds daemons for filesystem "myfs" to become 1: timed out waiting for the condition'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: rook-use-ec-pool-default-data-discouraged
   says: 'Use of an EC pool for the default data pool is discouraged'
   lasts: true
@@ -540,7 +540,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds {count}', if: 'when the filesystem is healthy'}
   seen: 'for filesystem "myfs", USER should make sure the Ceph fs max_mds property is set to 2. exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/mds/mds.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/mds/mds.go
 - id: rook-validate-pinning-type-failed
   says: 'validate pinning type failed'
   lasts: true
@@ -549,4 +549,4 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystemsubvolumegroup <name>', if: 'to correct spec.pinning'}
   seen: 'validate pinning type failed, Random: value 5.00 is not between 0.0 and 1.0 (inclusive)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/subvolumegroup.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/subvolumegroup.go

@@ -7,13 +7,13 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"AZURE_CERT_SECRET_NAME":"<secret>"}}}}}''', if: 'with the Secret that holds the client certificate'}
   seen: 'failed to init azure key vault: azure cert secret name is not provided in the connection details'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/azure.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/azure.go
 - id: rook-delete-osd-encryption-keys-cephcluster-kms-deletion
   says: 'failed to delete osd encryption keys for CephCluster "{name}" from kms; deletion will continue'
   means: 'the key store did not answer when the CephCluster {name} was deleted, so the keys of its encrypted OSDs are still there'
   cure: 'Nothing waits for this. Once nobody needs the data of {name} any more, remove the keys of its OSDs from the key store by hand.'
   seen: 'failed to delete osd encryption keys for CephCluster "rook-ceph" from kms; deletion will continue. failed to delete key encryption key for OSD'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
 - id: rook-failed-fetch-kms-token-secret
   says: 'failed to fetch kms token secret "{secret}"'
   means: the Secret {secret} with the token of the key store does not exist in the namespace of the CephCluster
@@ -21,7 +21,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=token=<file>', if: 'with a token of the key store in a file'}
   seen: 'failed to fetch kms token secret "rook-vault-token": secrets "rook-vault-token" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/kms.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kms.go
 - id: rook-failed-find-connection-details
   says: 'failed to find connection details "{option}"'
   lasts: true
@@ -30,7 +30,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"{option}":"<value>"}}}}}''', if: 'with its value'}
   seen: 'failed to validate vault connection details: failed to find connection details "VAULT_ADDR"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/vault.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/vault.go
 - id: rook-failed-find-tls-connection-details-secret
   says: 'failed to find TLS connection details k8s secret "{secret}"'
   lasts: true
@@ -40,7 +40,7 @@ messages:
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=cert=<file>', if: 'for a certificate'}
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=key=<file>', if: 'for a private key'}
   seen: 'failed to validate vault connection details: failed to find TLS connection details k8s secret "vault-ca-cert": secrets "vault-ca-cert" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/vault.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/vault.go
 - id: rook-failed-find-tls-connection-key-secret
   says: 'failed to find TLS connection key "{key}" for "{option}" in k8s secret "{secret}"'
   means: the Secret {secret} that {option} names has no entry {key}, or it is empty
@@ -48,7 +48,7 @@ messages:
   run:
   - {changes: 'kubectl create secret generic {secret} --from-file={key}=<file> --dry-run=client -o json | kubectl -n {ns} patch secret {secret} --type merge --patch-file /dev/stdin', if: 'with the certificate or key in a file'}
   seen: 'failed to validate vault connection details: failed to find TLS connection key "cert" for "VAULT_CACERT" in k8s secret "vault-ca-cert"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/vault.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/vault.go
 - id: rook-failed-get-secret-kms
   says: 'failed to get secret "{key}" in kms'
   lasts: true
@@ -60,7 +60,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} create secret generic <token secret> --from-file=token=<file> --dry-run=client -o yaml | kubectl apply -f -', if: 'if the token has expired, with a new one in a file'}
   seen: 'failed to store secret. failed to get secret "rook-ceph-osd-encryption-key-set1-data-0abc" in kms: Error making API request.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/kms.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kms.go
 - id: rook-failed-get-secret-vault
   says: 'failed to get secret from vault'
   lasts: true
@@ -72,7 +72,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} create secret generic <token secret> --from-file=token=<file> --dry-run=client -o yaml | kubectl apply -f -', if: 'if the token has expired, with a new one in a file'}
   seen: 'failed to retrieve key encryption key from "vault" kms: failed to get secret from vault: Error making API request.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/kms.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kms.go
 - id: rook-failed-get-vault-authentication-token-kubernetes
   says: failed to get vault authentication token for kubernetes authentication
   lasts: true
@@ -82,7 +82,7 @@ messages:
   run:
   - {reads: 'vault read auth/kubernetes/role/<role>', if: 'logged in to Vault, to see the accounts and namespaces of the role'}
   seen: 'failed to get vault authentication token for kubernetes authentication (missing Service Account?): 403 permission denied'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/vault_api.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/vault_api.go
 - id: rook-failed-list-vault-system-mounts
   says: 'failed to list vault system mounts'
   lasts: true
@@ -92,7 +92,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_BACKEND":"<version>"}}}}}''', if: 'with v1 or v2, as the engine is'}
   seen: 'failed to validate kms connection details: failed to get backend version: failed to list vault system mounts: Error making API request.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/vault_api.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/vault_api.go
 - id: rook-failed-list-vault-system-mounts-your-namespaces-rook
   says: 'failed to list vault system mounts'
   if: ['CephCluster spec.security.kms.connectionDetails.VAULT_NAMESPACE']
@@ -115,7 +115,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} create secret generic <token secret> --from-file=token=<file> --dry-run=client -o yaml | kubectl apply -f -', if: 'if the token has expired, with a new one in a file'}
   seen: 'failed to store secret. failed to put secret "rook-ceph-osd-encryption-key-set1-data-0abc" in kms: Error making API request.'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Advanced/key-management-system.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/key-management-system.md
 - id: rook-failed-setup-azure-client-cert-authentication
   says: 'failed to setup azure client cert authentication'
   lasts: true
@@ -125,7 +125,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=CLIENT_CERT=<file> --dry-run=client -o yaml | kubectl apply -f -', if: 'with certificate and private key in one file'}
   seen: 'failed to init azure key vault: failed to setup azure client cert authentication: failed to fetch tls k8s secret "azure-client-cert": secrets "azure-client-cert" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/azure.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/azure.go
 - id: rook-failed-validate-kms-config-cannot-empty
   says: 'failed to validate kms config "{field}". cannot be empty'
   means: 'spec.security.kms.connectionDetails of the CephCluster lacks {field}'
@@ -133,7 +133,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"{field}":"<value>"}}}}}''', if: 'with its value'}
   seen: 'failed to validate kms connection details: failed to validate kms config "VAULT_ADDR". cannot be empty'
-  source: https://github.com/rook/rook/blob/master/pkg/daemon/ceph/osd/kms/kms.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kms.go
 - id: rook-failed-validate-kms-configuration-missing-token-spec
   says: 'failed to validate kms configuration (missing token in spec)'
   means: encryption with a key store is on, but spec.security.kms.tokenSecretName is empty
@@ -143,7 +143,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"tokenSecretName":"rook-vault-token"}}}}''', if: 'then'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_AUTH_METHOD":"kubernetes","VAULT_AUTH_KUBERNETES_ROLE":"<role>"}}}}}''', if: 'instead, if Vault has a role for the accounts of Rook'}
   seen: 'failed to validate kms connection details: failed to validate kms configuration (missing token in spec)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/kms.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kms.go
 - id: rook-ibm-key-protect-environment-variable-not-set
   says: 'ibm key protect "{variable}" environment variable is not set'
   lasts: true
@@ -154,14 +154,14 @@ messages:
   - {changes: 'kubectl -n {ns} patch secret <secret> --type merge -p ''{"stringData":{"{variable}":"<value>"}}''', if: 'with the name of that Secret and the value'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"IBM_KP_SERVICE_INSTANCE_ID":"<instance>"}}}}}''', if: 'if connectionDetails lacks the instance'}
   seen: 'failed to init ibm key protect: ibm key protect "IBM_KP_SERVICE_API_KEY" environment variable is not set'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/ibm_key_protect.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/ibm_key_protect.go
 - id: rook-invalid-discovered-protocol-version-expected
   says: 'invalid discovered protocol version {version} expected'
   lasts: true
   means: 'the KMIP server speaks only the protocol {version}, and Rook needs 1.4'
   cure: 'Switch on KMIP 1.4 in the server, or use one that has it.'
   seen: 'failed to discover: invalid discovered protocol version 1.2 expected 1.4'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/kmip.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kmip.go
 - id: rook-invalid-x509-key-pair
   says: 'invalid X509 key pair:'
   in: [rook-ceph-]
@@ -172,7 +172,7 @@ messages:
   run:
   - {changes: 'kubectl create secret generic <secret> --from-file=CLIENT_CERT=<certificate file> --from-file=CLIENT_KEY=<key file> --dry-run=client -o json | kubectl -n {ns} patch secret <secret> --type merge --patch-file /dev/stdin', if: 'with the certificate and its key in files'}
   seen: 'failed to init kmip: invalid X509 key pair: tls: private key does not match public key'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/kmip.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kmip.go
 - id: rook-namespace-not-authorized
   says: 'namespace not authorized'
   lasts: true
@@ -183,7 +183,7 @@ messages:
   - {reads: 'vault read auth/kubernetes/role/<role>', if: 'logged in to Vault, to see the namespaces of the role'}
   - {changes: 'vault write auth/kubernetes/role/<role> bound_service_account_namespaces=<namespaces>', if: 'with all of these and that of the pod'}
   seen: 'failed to get vault authentication token for kubernetes authentication (missing Service Account?): Error making API request. Code: 403. Errors: * namespace not authorized'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Advanced/key-management-system.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/key-management-system.md
 - id: rook-no-handler-route
   says: 'no handler for route "{path}"'
   lasts: true
@@ -195,7 +195,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_BACKEND_PATH":"<path>"}}}}}''', if: 'with that path'}
   - {changes: 'vault secrets enable -path=<path> kv', if: 'instead, only for a new cluster'}
   seen: 'Error making API request. URL: GET https://vault:8200/v1/rook/data/x Code: 404. Errors: * no handler for route "rook/data/x". route entry not found.'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Advanced/key-management-system.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/key-management-system.md
 - id: rook-not-found-vaultssekms
   says: 'Not found: "vaultssekms'
   in: [rook-ceph-operator, cephobjectstore]
@@ -214,7 +214,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret {secret} --type merge -p ''{"stringData":{"{key}":"<value>"}}''', if: 'with the value'}
   seen: 'failed to validate kms connection details: failed to read k8s kms secret "token" key "rook-vault-token" (not found or empty)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/kms.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kms.go
 - id: rook-read-timeout-too-big
   says: 'read timeout {seconds} is too big'
   lasts: true
@@ -226,7 +226,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"READ_TIMEOUT":null,"WRITE_TIMEOUT":null}}}}}''', if: 'for the default of 10 seconds'}
   seen: 'failed to init kmip: read timeout 300 is too big'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/kmip.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kmip.go
 - id: rook-request-vault-failed-error
   says: 'Request to Vault failed with error'
   if: ['Object spec.gateway.caBundleRef']
@@ -246,7 +246,7 @@ messages:
   - {changes: 'vault secrets enable -path={path} kv', if: 'if the path is right, logged in to Vault'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_BACKEND_PATH":"<path>"}}}}}''', if: 'instead, only if no encrypted OSD exists yet'}
   seen: 'failed to get backend version: secrets engine with mount path "rook/" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/vault_api.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/vault_api.go
 - id: rook-tokensecretname-must-not-set-when-vault-auth
   says: 'tokenSecretName must not be set when VAULT_AUTH_METHOD is agent'
   lasts: true
@@ -256,14 +256,14 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"s3":{"tokenSecretName":null}}}}''', if: 'to log in by the agent'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"s3":{"connectionDetails":{"VAULT_AUTH_METHOD":"token"}}}}}''', if: 'instead, to log in by the token'}
   seen: 'tokenSecretName must not be set when VAULT_AUTH_METHOD is agent for SSE-S3'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-unexpected-result-status-expected-success
   says: 'unexpected result status "{status}" expected success'
   lasts: true
   means: 'the KMIP server refuses to make, give or delete the key of an OSD'
   cure: 'The reason stands at the end of the line and in the log of the KMIP server: mostly the client certificate of Rook has no right for keys. Give it that right; the disk and its data stay as they are.'
   seen: 'failed to get secret in kms: unexpected result status "OperationFailed" expected success "Success",result reason "PermissionDenied"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/kmip.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kmip.go
 - id: rook-update-secret-not-supported-kms
   says: 'update secret is not supported for the "{kms}" KMS'
   lasts: true
@@ -273,7 +273,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"keyRotation":{"enabled":false}}}}'''}
   fix: ['CephCluster spec.security.keyRotation.enabled = false']
   seen: 'failed to rotate key encryption key: update secret is not supported for the "kmip" KMS'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/kms.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kms.go
 - id: rook-validate-kms-provider-connection-details-not-supported
   says: 'failed to validate kms provider connection details (provider "{provider}" not supported)'
   means: KMS_PROVIDER in spec.security.kms.connectionDetails is {provider}, which Rook does not know
@@ -281,7 +281,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"KMS_PROVIDER":"<provider>"}}}}}''', if: 'with vault, ibmkeyprotect, kmip or azure-kv'}
   seen: 'failed to validate kms connection details: failed to validate kms provider connection details (provider "hashicorp" not supported)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/kms.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kms.go
 - id: rook-validate-tls-connection-details-not-supported-use
   says: 'failed to validate TLS connection details. "{wrong}" is not supported. use "{right}" instead'
   lasts: true
@@ -291,7 +291,7 @@ messages:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=cert=<file>', if: 'with the CA certificate in a file'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"{wrong}":null,"{right}":"<secret>"}}}}}''', if: 'then'}
   seen: 'failed to validate TLS connection details. "VAULT_CAPATH" is not supported. use "VAULT_CACERT" instead'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/vault.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/vault.go
 - id: rook-validate-vault-kv-version-only-v2-supported
   says: 'failed to validate vault kv version, only v2 is supported'
   means: spec.security.kms of the CephObjectStore asks for version 1 of the kv engine, which the gateway cannot use
@@ -299,7 +299,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_BACKEND":"v2"}}}}}''', if: 'when Vault has an engine of version 2 for the store'}
   seen: 'failed to validate vault kv version, only v2 is supported'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-vault-backend-not-set-assuming-only-supported
   says: 'VAULT_BACKEND is not set, assuming the only supported version 2'
   weak: true
@@ -309,7 +309,7 @@ messages:
   - {changes: 'vault kv enable-versioning <path>', if: 'first, if the engine is of version 1, logged in to Vault'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_BACKEND":"v2"}}}}}''', if: 'when the engine is of version 2'}
   seen: 'VAULT_BACKEND is not set, assuming the only supported version 2'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-vault-sealed
   says: 'Vault is sealed'
   in: [rook-ceph]
@@ -329,11 +329,11 @@ messages:
   - {changes: 'vault secrets enable transit', if: 'if Vault has no such engine yet, logged in there'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"s3":{"connectionDetails":{"VAULT_SECRET_ENGINE":"transit"}}}}}'''}
   seen: 'vault secret engine is not transit'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-verify-new-key-kms-fetched-not-same
   says: 'failed to verify the new key in the KMS, the fetched key is not the same as the new key'
   lasts: true
   means: 'the key store did not keep the new key of an encrypted OSD, so the rotation was stopped; the disk still opens with the old key'
   cure: 'See whether the key store is writable for Rook, and whether a replica or a cache answers with old values. Delete no key there. The job tries again at its next time.'
   seen: 'failed to verify the new key in the KMS, the fetched key is not the same as the new key'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/key_rotation.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/key_rotation.go

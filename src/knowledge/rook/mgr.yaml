@@ -18,7 +18,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'cannot configure mgr module "dashboard" that is configured with other cluster settings'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mgr/mgr.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/mgr.go
 - id: rook-cannot-more-than-2-mgrs
   says: 'cannot have more than 2 mgrs'
   lasts: true
@@ -27,7 +27,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mgr":{"count":2}}}'''}
   seen: 'failed to start ceph mgr: cannot have more than 2 mgrs'
-  source: https://github.com/rook/rook/blob/release-1.5/pkg/operator/ceph/cluster/mgr/mgr.go
+  source: https://github.com/rook/rook/blob/v1.5.12/pkg/operator/ceph/cluster/mgr/mgr.go
 - id: rook-cannot-update-active-mgr-pod
   says: 'cannot update the active mgr pod "{pod}"'
   releases: 'rook <1.13.9'
@@ -93,14 +93,14 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mgr":{"count":1}}}''', if: 'if there is only one node for it'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mgr":{"allowMultiplePerNode":true}}}''', if: 'instead, on a test cluster'}
   seen: '0/1 nodes are available: 1 node(s) didn''t match pod anti-affinity rules.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mgr/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/spec.go
 - id: rook-disabling-rook-mgr-module-ceph
   says: 'disabling the rook mgr module for Ceph'
   weak: true
   means: 'the mgr module rook crashes or loses memory in Ceph 20.2.2 to 20.2.4, so the operator has switched it off'
   cure: 'Storage does not need the module. Upgrade Ceph beyond 20.2.4 if you want to see hosts and services in the dashboard.'
   seen: 'I | op-mgr: disabling the rook mgr module for Ceph 20.2.4-0 tentacle'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mgr/mgr.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/mgr.go
 - id: rook-execute-post-actions-after-all-ceph-monitors
   says: 'failed to execute post actions after all the ceph monitors started{...}failed to set keys [mgr/'
   releases: 'rook <1.17.0'
@@ -132,7 +132,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when a mgr is active'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dashboard":{"ssl":false}}}''', if: 'instead, if TLS ends at your Ingress'}
   seen: 'failed to initialize dashboard: failed to create a self signed cert for the ceph dashboard: failed to create self signed cert on mgr: context deadline exceeded'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mgr/dashboard.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/dashboard.go
 - id: rook-failed-disable-mgr-module
   says: 'failed to disable mgr module "{module}"'
   means: spec.mgr.modules turns {module} off, but Ceph always keeps it on
@@ -152,7 +152,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the list of modules lacks {module}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module ls'}
   seen: 'failed to configure mgr module(s): failed to enable mgr module "zabbix" even after 5 retries: failed to enable mgr module "zabbix": exit status 2'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/mgr.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/mgr.go
 - id: rook-failed-set-login-credentials-ceph
   says:
   - 'failed to set login credentials for the ceph'
@@ -166,7 +166,7 @@ messages:
   - 'failed to initialize dashboard: failed to create a self signed cert for the ceph dashboard: failed to create self signed cert on mgr: context deadline exceeded'
   source:
   - 'https://github.com/rook/rook/issues/12113'
-  - 'https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mgr/dashboard.go'
+  - 'https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/dashboard.go'
 - id: rook-failed-set-login-credentials-ceph-dashboard
   says: 'failed to set login credentials for the ceph dashboard'
   weak: true
@@ -188,7 +188,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'unless the old clients are updated, to set balancerMode to upmap'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph features'}
   seen: 'failed to set minimum compatibility client: failed to set set-require-min-compat-client to "reef": exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/mgr.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/mgr.go
 - id: rook-failed-start-ceph-mgr
   says: 'failed to start ceph mgr'
   weak: true
@@ -196,7 +196,7 @@ messages:
   cure: Get the mgr rook-ceph-mgr-a ready. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The operator then goes on.
   look: ['Pods {ns} app=rook-ceph-mgr']
   seen: 'failed to create cluster: failed to start ceph mgr: failed to enable mgr services'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-found-but-skipping-reconcile-ceph-module-mgr-failed
   says: 'found but skipping reconcile since ceph health is'
   if: ['Ceph health.checks.MGR_MODULE_ERROR']
@@ -206,7 +206,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["MGR_MODULE_ERROR":{"ERROR" "Module ''devicehealth'' has failed"}]}'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/controller_utils.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-mgr-modules-recently-crashed
   says: 'mgr modules have recently crashed'
   if: ['Ceph mgrmap.modules has rook']
@@ -229,7 +229,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to configure mgr module: module "pg_autoscaler" cannot be configured because it requires at least Ceph version "19.2.0-0 squid"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mgr/mgr.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/mgr.go
 - id: rook-module-rook-failed
   says: 'Module ''rook'' has failed'
   means: the mgr module rook, which shows Kubernetes data in the dashboard and is not needed, has crashed; Ceph 20.2.2 to 20.2.4 are known for it
@@ -268,7 +268,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to start ceph mgr: failed to configure mgr modules: name not specified for the mgr module configuration'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mgr/mgr.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/mgr.go
 - id: rook-not-healthy-refusing-upgrade-either
   says: 'not healthy, refusing to upgrade. Either'
   if: ['Ceph health.checks.MGR_MODULE_ERROR']
@@ -278,7 +278,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the error comes back, to disable the module in spec.mgr.modules'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: rook-password-not-found-secret
   says: 'password not found in secret'
   means: 'the Secret rook-ceph-dashboard-password has no entry password, so the dashboard cannot be set up'
@@ -287,7 +287,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-dashboard-password --type merge -p ''{"stringData":{"password":"<password>"}}''', if: 'with a password of your own'}
   - {changes: 'kubectl -n {ns} delete secret rook-ceph-dashboard-password', if: 'instead, for a new one from the operator'}
   seen: 'failed to generate a password for the ceph dashboard: password not found in secret'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mgr/dashboard.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/dashboard.go
 - id: rook-required-upmap-read-balancer-modes
   says: is required for upmap-read or read balancer modes
   lasts: true
@@ -297,7 +297,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: minimum ceph v19 (Squid) is required for upmap-read or read balancer modes
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/mgr.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/mgr.go
 - id: rook-restarting-mgr-module-dashboard
   says: 'restarting the mgr module: dashboard'
   if: ['CephCluster spec.dashboard.ssl = true']
@@ -316,14 +316,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-mgr-{mgr} ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
   seen: 'W | op-mgr: Skipping reconcile of mgr "a" labeled with "ceph.rook.io/do-not-reconcile"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mgr/mgr.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/mgr.go
 - id: rook-spec-mgr-count-body-should-less
   says: 'spec.mgr.count in body should be less than or equal to'
   lasts: true
   means: 'more mgrs are wanted than Rook allows'
   cure: 'Set spec.mgr.count of the CephCluster to 2. Only one mgr works at a time, and one more is enough as a reserve.'
   seen: 'The CephCluster "rook-ceph" is invalid: spec.mgr.count: Invalid value: 6: spec.mgr.count in body should be less than or equal to 5'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: rook-unable-get-active-mgr
   says: 'unable to get active mgr'
   in: [rook-ceph-mgr]
@@ -334,7 +334,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'if the monitors answer and the message goes on'}
   seen: 'failed to reconcile services. unable to get active mgr: failed to get mgr stat: exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/cmd/rook/ceph/mgr.go
+  source: https://github.com/rook/rook/blob/v1.20.6/cmd/rook/ceph/mgr.go
 - id: rook-username-account-blocked
   says: 'for username "{user}" so the account was blocked'
   lasts: true

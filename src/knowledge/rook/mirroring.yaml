@@ -18,14 +18,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret <peer secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'with the present token of the other cluster'}
   seen: 'librbd::api::Mirror: peer_bootstrap_import: cannot import token for local cluster'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: rook-cephfs-mirror-peer-token-filesystem-add
   says: 'cephfs-mirror peer token for filesystem "{fs}"{...}failed to add peer'
   weak: true
   means: 'the mgr does not reach the monitors of the second cluster, or they refuse the key in the bootstrap token'
   cure: 'Open the ports 3300 and 6789 of the monitors there, and 6800 to 7568 for MDS and OSDs, to the nodes of this cluster. Monitors in the pod network of the other cluster cannot be reached: that cluster needs host networking or Multus. If the key was rotated, take over the new token.'
   seen: 'failed to import cephfs-mirror peer token for filesystem "media". Error EINVAL: failed to add peer: exit status 22'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
 - id: rook-cephfs-mirror-peer-token-filesystem-already-active
   says: 'cephfs-mirror peer token for filesystem "{fs}"{...}already an active peer'
   lasts: true
@@ -35,7 +35,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror peer_remove <filesystem> <uuid>', if: 'on the side that mirrors no longer'}
   - {changes: 'setfattr -x ceph.mirror.info <mount point>', on: 'a host that mounts the filesystem', if: 'only if that cluster is gone, where the root of the target filesystem is mounted'}
   seen: 'failed to import cephfs-mirror peer token for filesystem "media". Error EEXIST: already an active peer: exit status 17'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
 - id: rook-cephfs-mirror-peer-token-filesystem-not-mirrored
   says: 'cephfs-mirror peer token for filesystem "{fs}"{...}filesystem {again} is not mirrored'
   weak: true
@@ -44,7 +44,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'if the message stays'}
   seen: 'failed to import cephfs-mirror peer token for filesystem "media". Error EINVAL: filesystem media is not mirrored: exit status 22'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
 - id: rook-cephfs-mirror-peer-token-filesystem-parse
   says: 'cephfs-mirror peer token for filesystem "{fs}"{...}failed to parse token'
   lasts: true
@@ -54,7 +54,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret <peer secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'with the token of the second cluster'}
   seen: 'failed to import cephfs-mirror peer token for filesystem "media". Error EINVAL: failed to parse token: exit status 22'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
 - id: rook-disabled-block-pool-cannot-enable-mirroring
   says:
   - 'is disabled for block pool "{pool}", cannot enable mirroring for radosnamespace'
@@ -69,8 +69,8 @@ messages:
   - 'mirroring is disabled for block pool "replicapool", cannot enable mirroring for radosnamespace "ns-a"'
   - 'mirroring is disabled for block pool "replicapool", cannot enable mirroring for radosnamespace "replicapool/team-a"'
   source:
-  - https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/radosnamespace/controller.go
-  - https://github.com/rook/rook/blob/master/pkg/operator/ceph/pool/radosnamespace/controller.go
+  - https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/radosnamespace/controller.go
+  - https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/radosnamespace/controller.go
 - id: rook-does-not-support-mirroring-mode-minimum-ceph
   says: does not support mirroring mode {mode}, minimum ceph version required is
   lasts: true
@@ -79,7 +79,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"mode":"image"}}}''', if: 'unless Ceph is upgraded first'}
   seen: ceph version "19.2.3-0 squid" does not support mirroring mode init-only, minimum ceph version required is "20.2.0-0 tentacle"
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/mirror.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/mirror.go
 - id: rook-does-not-support-mirroring-rados-namespace-remote
   says: 'does not support mirroring in rados namespace "{namespace}" with --remote-namespace flag'
   lasts: true
@@ -88,7 +88,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpoolradosnamespace <name> --type merge -p ''{"spec":{"mirroring":{"remoteNamespace":null}}}''', if: 'if both clusters use the same name'}
   seen: 'ceph version "19.2.3-0 squid" does not support mirroring in rados namespace "replicapool/tenant-a" with --remote-namespace flag, supported version are v20 and above.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/mirror.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/mirror.go
 - id: rook-failed-create-temporary-token-file-pool
   says: 'failed to create temporary token file for pool "{pool}"'
   releases: 'rook <1.20.4'
@@ -98,7 +98,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch deployment rook-ceph-operator --type strategic -p ''{"spec":{"template":{"spec":{"volumes":[{"name":"tmp","emptyDir":{}}],"containers":[{"name":"rook-ceph-operator","volumeMounts":[{"name":"tmp","mountPath":"/tmp"}]}]}}}}'''}
   seen: 'failed to import bootstrap peer token: failed to create temporary token file for pool "mirroredpool": open /tmp/rbd-mirror-token-123: read-only file system'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/mirror.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/mirror.go
 - id: rook-failed-decode-bootstrap-peer-token
   says: 'failed to decode bootstrap peer token'
   lasts: true
@@ -108,7 +108,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret <peer secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'with the token of the peer, which begins with eyJ'}
   seen: 'failed to get peer pool ID mappings for the pool "mirroredpool": failed to decode bootstrap peer token: illegal base64 data at input byte 4'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Block-Storage/ceph-block-pool-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Block-Storage/ceph-block-pool-crd.md
 - id: rook-failed-disable-mirroring-pool-exit-status-16
   says: 'failed to disable mirroring for pool "{pool}"{...}exit status 16'
   lasts: true
@@ -118,7 +118,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer remove {pool} <uuid>', if: 'when the other cluster mirrors no more, for each peer that is left'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool info {pool}'}
   seen: 'failed to disable mirroring for pool "replicapool". : exit status 16'
-  source: https://github.com/ceph/ceph/blob/main/src/librbd/api/Mirror.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: rook-failed-enable-mirroring-type-pool
   says: 'failed to enable mirroring type "{mode}" for pool "{pool}"'
   if: ['Object spec.erasureCoded.dataChunks > 0']
@@ -136,14 +136,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=token=<file> --from-literal=pool=<pool>', if: 'with the token of the peer in a file'}
   seen: 'failed to add ceph rbd mirror peer: failed to fetch kubernetes secret "rbd-primary-site-secret" bootstrap peer: secrets "rbd-primary-site-secret" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/peers.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/peers.go
 - id: rook-failed-get-pool-details-peer-cluster
   says: 'failed to get pool details from peer cluster "{peer}"'
   lasts: true
   means: 'the peer cluster has no pool of the same name, or its monitors are out of reach from here'
   cure: 'Mirroring joins pools of the same name only. Create the pool with this name in the peer cluster {peer} too. If it exists there, open ports 3300 and 6789 of the peer''s monitors to the operator of this cluster.'
   seen: 'failed to get peer pool ID mappings for the pool "mirroredpool": failed to get pool details from peer cluster "rook-ceph": exit status 2'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Block-Storage-RBD/rbd-mirroring.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Block-Storage-RBD/rbd-mirroring.md
 - id: rook-failed-lookup-data-secret-field-empty
   says: 'failed to lookup ''data'' secret field (empty)'
   lasts: true
@@ -152,7 +152,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret <peer secret> --type merge -p ''{"stringData":{"token":"<token>","pool":"<pool>"}}''', if: 'with the token of the other cluster'}
   seen: 'failed to validate rbd-mirror bootstrap peer secret "site-b" data: failed to lookup ''data'' secret field (empty)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/mirror_peer.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/mirror_peer.go
 - id: rook-failed-lookup-key-secret-bootstrap-peer
   says: failed to lookup "{key}" key in secret bootstrap peer
   lasts: true
@@ -161,7 +161,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret <peer secret> --type merge -p ''{"stringData":{"token":"<token>","pool":"<pool>"}}''', if: 'with the token of the other cluster'}
   seen: failed to lookup "token" key in secret bootstrap peer (missing or empty)
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/mirror_peer.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/mirror_peer.go
 - id: rook-fetch-kubernetes-secret-fs-mirror-bootstrap-peer
   says: 'failed to fetch kubernetes secret "{secret}" fs-mirror bootstrap peer'
   lasts: true
@@ -170,7 +170,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=token=<file>', if: 'with the token of the peer in a file'}
   seen: 'failed to create cephfs-mirror bootstrap peer for filesystem "myfs".: failed to fetch kubernetes secret "fs-peer" fs-mirror bootstrap peer: secrets "fs-peer" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/controller.go
 - id: rook-file-system-active-peer
   says: 'file system is an active peer for file system: {remote}'
   lasts: true
@@ -181,7 +181,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror peer_remove {filesystem} <uuid>', if: 'then, there'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror peer_list {filesystem}'}
   seen: 'Error EINVAL: file system is an active peer for file system: media'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
 - id: rook-invalid-interval
   says: 'Invalid interval ({interval})'
   lasts: true
@@ -192,7 +192,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a CephFilesystem'}
   seen: 'failed to enable snapshot scheduling for pool "mirroredpool": Error EINVAL: Invalid interval (1w)'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Block-Storage/ceph-block-pool-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Block-Storage/ceph-block-pool-crd.md
 - id: rook-manually-disable-mirroring-each-image
   says: 'Please manually disable mirroring for each image'
   lasts: true
@@ -202,7 +202,7 @@ messages:
   - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image disable {pool}/<image>', if: 'on the primary side, for each image that shall mirror no more'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status --verbose {pool}'}
   seen: 'there are images in the pool "replicapool". Please manually disable mirroring for each image'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/controller.go
 - id: rook-mirror-checker-check-mirroring-health
   says: 'mirrorChecker).CheckMirroringHealth('
   releases: 'rook <1.16.8'
@@ -232,7 +232,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpoolradosnamespace <name> --type merge -p ''{"spec":{"mirroring":null}}''', if: 'for each rados namespace of the pool that shall mirror no more'}
   seen: 'mirroring must be disabled in all radosnamespaces in the pool before disabling mirroring in the pool'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/controller.go
 - id: rook-mirroring-must-enabled-configure-snapshot-scheduling
   says: 'mirroring must be enabled to configure snapshot scheduling'
   lasts: true
@@ -242,7 +242,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}''', if: 'if the pool shall mirror'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"snapshotSchedules":null}}}''', if: 'otherwise'}
   seen: 'mirroring must be enabled to configure snapshot scheduling'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/validate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-rbd-error-opening-tmp-mirror-token
   says: 'rbd: error opening /tmp/rbd-mirror-token-{file}'
   if: ['CephCluster spec.network.provider = multus']
@@ -271,7 +271,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephrbdmirror <name> --type merge -p ''{"spec":{"count":1}}''', if: 'with the name of the CephRBDMirror'}
   seen: 'invalid rbd-mirror CR "my-rbd-mirror" spec: rbd-mirror count must be at least one'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/rbd/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/rbd/config.go
 - id: rook-rbd-mirroring-not-enabled-remote-peer
   says: 'rbd: mirroring is not enabled on remote peer'
   lasts: true
@@ -280,7 +280,7 @@ messages:
   run:
   - {changes: 'kubectl --context <other cluster> -n <namespace> patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}''', if: 'against the other cluster, if the pool exists there without a mode'}
   seen: 'rbd: mirroring is not enabled on remote peer'
-  source: https://github.com/ceph/ceph/blob/main/src/tools/rbd/action/MirrorPool.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd/action/MirrorPool.cc
 - id: rook-schedule-interval-cannot-empty-if-start-time
   says: 'schedule interval cannot be empty if start time is specified'
   means: an entry of mirroring.snapshotSchedules has startTime but no interval
@@ -289,7 +289,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: schedule interval cannot be empty if start time is specified'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/validate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-skipping-rbd-mirror-reconcile-daemons-labeled
   says: 'skipping RBD mirror reconcile since RBD mirror daemons are labeled with'
   means: 'somebody put the label ceph.rook.io/do-not-reconcile on the Deployment of the RBD mirror, so the operator leaves it as it is'
@@ -297,7 +297,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} label deployment -l app=rook-ceph-rbd-mirror ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
   seen: 'W | ceph-rbd-mirror-controller: skipping RBD mirror reconcile since RBD mirror daemons are labeled with ceph.rook.io/do-not-reconcile: [a]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/rbd/mirror.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/rbd/mirror.go
 - id: rook-snapshot-schedule-retention-already-exists-no-found
   says: 'snapshot schedule retention {...}already exists{...}No schedule found for {path}'
   lasts: true
@@ -309,7 +309,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
   seen: 'snapshot schedule retention 24h already exists for filesystem "media" on path "/volumes". . Error ENOENT: No schedule found for /volumes'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/filesystem_mirror.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem_mirror.go
 - id: rook-snapshot-schedule-retention-already-exists-present
   says: 'snapshot schedule retention {...}already exists{...}is already present with value'
   weak: true
@@ -320,7 +320,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snap-schedule retention remove <path> <old duration> --fs {filesystem}', if: 'if the number was changed, with the old duration such as 24h'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snap-schedule status / --fs {filesystem}'}
   seen: 'snapshot schedule retention 48h already exists for filesystem "media" on path "/". . Error ENOENT: Retention for h is already present with value24. Please remove first'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/filesystem_mirror.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem_mirror.go
 - id: rook-snapshot-schedule-retention-already-exists-spec
   says: 'snapshot schedule retention {...}already exists{...}Retention spec {...}is invalid'
   lasts: true
@@ -331,7 +331,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snap-schedule status / --fs {filesystem}'}
   seen: 'snapshot schedule retention h 24 already exists for filesystem "media" on path "/". . Error ENOENT: Retention spec h 24 is invalid'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/filesystem_mirror.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem_mirror.go
 - id: rook-source-destination-cluster-fsid-file-system-name
   says: 'Source and destination cluster fsid and file-system name can''t be the same'
   lasts: true
@@ -341,14 +341,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret <peer secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'with the token of the second cluster'}
   seen: 'Error EINVAL: ''Source and destination cluster fsid and file-system name can''t be the same'
-  source: https://github.com/ceph/ceph/blob/main/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
 - id: rook-spec-mirroring-mode-unsupported-value
   says: 'spec.mirroring.mode: Unsupported value'
   lasts: true
   means: 'the CephBlockPool asks for a kind of mirroring that Rook does not know'
   cure: 'Set spec.mirroring.mode to image, where each volume is mirrored as asked for, or to pool, where all volumes with journaling are. Volume replication with snapshots needs image.'
   seen: 'The CephBlockPool "replicapool" is invalid: spec.mirroring.mode: Unsupported value: "snapshot": supported values: "pool", "image", "init-only"'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Block-Storage/ceph-block-pool-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Block-Storage/ceph-block-pool-crd.md
 - id: rook-unknown-field-spec-rbdmirroring
   says: 'unknown field "spec.rbdMirroring"'
   lasts: true
@@ -365,7 +365,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"mode":"image"}}}''', if: 'for mirroring of single images'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"mode":"pool"}}}''', if: 'instead, for all images with journals'}
   seen: unrecognized mirroring mode "snapshot". only 'image and 'pool' are supported
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/validate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-validate-rbd-mirror-bootstrap-peer-secret-data
   says: 'failed to validate rbd-mirror bootstrap peer secret "{secret}" data'
   means: the Secret {secret} named in the pool lacks the key token or pool that mirroring needs
@@ -373,11 +373,11 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret {secret} --type merge -p ''{"stringData":{"token":"<token>","pool":"<pool>"}}''', if: 'with the token of the other cluster'}
   seen: 'failed to validate rbd-mirror bootstrap peer secret "peer-a" data: key "token" not found in secret "peer-a" data'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/peers.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/peers.go
 - id: rook-waiting-ceph-monitors-upgrade-finish-current-version
   says: 'waiting for ceph monitors upgrade to finish. current version:'
   means: mons still run the old Ceph release, and filesystems, object stores and mirrors are upgraded only after the mons
   cure: Wait while the mons are being replaced. If it lasts more than half an hour, see which mon deployment still has the old image and why its pod does not become ready; the other controllers go on by themselves.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'waiting for ceph monitors upgrade to finish. current version: 18.2.4-0 reef. expected version: 19.2.1-0 squid. will reconcile again in 1m0s'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go

@@ -6,7 +6,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":3}}}''', if: 'with a node for each of three mons'}
   seen: 'cannot reduce mon quorum size from 2 to 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-check-mon-quorum-wait-exceeded-max-retry
   says: 'failed to check mon quorum {mon}: failed to wait for mon quorum: exceeded max retry count waiting for monitors to reach quorum'
   means: 'mon {mon} alone forms no quorum within five minutes: in a new cluster it has mostly found the data of a former one below dataDirHostPath, else the operator cannot reach it'
@@ -55,14 +55,14 @@ messages:
   cure: 'Count the mon pods that are ready: with fewer than half plus one there is no quorum, so bring their nodes back. If enough run, repair the path from the operator to them (pod network, NetworkPolicy, ports 3300 and 6789).'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'failed to check mon health. failed to get mon quorum status: mon quorum status failed: exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-failover-mon-unsuccessful-cleaning-up-replacement
   says: 'failover of mon "{mon}" unsuccessful, cleaning up replacement mon "{new}"'
   means: the new mon {new} did not join the quorum in time, so Rook takes it back and keeps the lost mon {mon}
   cure: Open ports 3300 and 6789 between the nodes of the mons, or repair what kept the pod of mon {new} from starting. Rook tries again by itself.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'failover of mon "c" unsuccessful, cleaning up replacement mon "d"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-get-pool-details-peer-cluster-unmarshal-raw
   says: 'failed to get pool details from peer cluster "{peer}": unmarshal failed raw buffer response'
   releases: 'rook <1.10.7'
@@ -82,14 +82,14 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":3}}}''', if: 'with three or four nodes'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":5}}}''', if: 'with five or more, if five are wanted'}
   seen: 'mon count 4 cannot be even, must be odd to support a healthy quorum'
-  source: https://github.com/rook/rook/blob/release-1.6/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.6.11/pkg/operator/ceph/cluster/cluster.go
 - id: rook-mon-not-found-ceph-map-failover
   says: 'mon {mon} NOT found in ceph mon map, failover'
   means: 'Rook has monitor {mon} in its list, but the monitors themselves do not know it, mostly because somebody removed it by hand or restored an older monmap'
   cure: Rook starts a new monitor instead by itself. If this line still comes after an hour and the new pod is Pending, add or uncordon a node, or loosen spec.placement.mon of the CephCluster. If the pod runs but does not join, open ports 3300 and 6789 between the nodes.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'W | op-mon: mon c NOT found in ceph mon map, failover'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-mon-not-found-quorum-assigned-node
   says: 'mon "{mon}" NOT found in quorum and its assigned node "{name}" is not found, failing over immediately'
   releases: 'rook >=1.18'
@@ -97,7 +97,7 @@ messages:
   cure: 'Let Rook finish; it needs a node without a mon that spec.placement.mon allows. Replace nodes one at a time, and go on only when all mons are in quorum again.'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'W | op-mon: mon "b" NOT found in quorum and its assigned node "worker-2" is not found, failing over immediately'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-mon-not-found-quorum-health-timeout-0
   says: 'mon "{mon}" NOT found in quorum and health timeout is 0, mon will never fail over'
   means: the time limit for lost mons is set to 0, which turns off their replacement
@@ -107,14 +107,14 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_MON_OUT_TIMEOUT-', if: 'if ROOK_MON_OUT_TIMEOUT is 0 in the Deployment of the operator'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'mon "a" NOT found in quorum and health timeout is 0, mon will never fail over'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-mon-not-found-quorum-timeout-exceeded-will
   says: 'mon "{mon}" NOT found in quorum and timeout exceeded, mon will be failed over'
   means: mon {mon} was out of the quorum for longer than the time limit, so Rook now puts a new mon in its place
   cure: Let the replacement finish. If it repeats and the pod of the new mon is Pending, add or uncordon a node, or loosen spec.placement.mon of the CephCluster. If the pod runs but does not join, open ports 3300 and 6789 between the nodes.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'W | op-mon: mon "c" NOT found in quorum and timeout exceeded, mon will be failed over'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-mon-not-found-quorum-waiting
   says: 'mon "{mon}" not found in quorum, waiting for'
   if: ['CephCluster spec.healthCheck.daemonHealth.mon.timeout']
@@ -123,7 +123,7 @@ messages:
   cure: 'Bring back the pod of mon {mon} or its node; a mon that returns in time keeps its data. Otherwise Rook replaces it by itself, if a free node is there.'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'W | op-mon: mon "c" not found in quorum, waiting for timeout (599 seconds left) before failover'
-  source: 'https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go'
+  source: 'https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go'
 - id: rook-mon-not-found-quorum-waiting-timeout
   says: 'mon "{mon}" not found in quorum, waiting for timeout'
   weak: true
@@ -131,7 +131,7 @@ messages:
   cure: Bring back the pod of mon {mon} or its node; a mon that returns in time keeps its data. Otherwise Rook replaces it by itself, if a free node is there.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'W | op-mon: mon "c" not found in quorum, waiting for timeout (599 seconds left) before failover'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-mon-not-source-truth-but-quorum-removing
   says: 'mon "{mon}" not in source of truth but in quorum, removing'
   weak: true
@@ -143,7 +143,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'then, to write the mons of the monmap into it'}
   - {changes: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=1', if: 'afterwards'}
   seen: 'W | op-mon: mon "d" not in source of truth but in quorum, removing'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-mon-not-source-truth-not-quorum
   says: 'mon "{mon}" not in source of truth and not in quorum, not enough mons to remove now'
   lasts: true
@@ -153,7 +153,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon remove {mon}', if: 'only if all other monitors are in quorum and {mon} runs nowhere'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, if it runs outside Kubernetes, to name it in spec.mon.externalMonIDs'}
   seen: 'W | op-mon: mon "x" not in source of truth and not in quorum, not enough mons to remove now (wanted: 3, current: 3)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-monitor-failover-disabled
   says: 'monitor failover is disabled'
   in: [rook-ceph-operator]
@@ -164,7 +164,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}'''}
   fix: ['CephCluster spec.healthCheck.daemonHealth.mon.timeout = 600s']
   seen: 'W | op-mon: monitor failover is disabled'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-not-found-quorum-health-timeout-0-mon
   says: 'NOT found in quorum and health timeout is 0, mon will never fail over'
   if: ['CephCluster spec.healthCheck.daemonHealth.mon.timeout = 0s']
@@ -174,7 +174,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}'''}
   fix: ['CephCluster spec.healthCheck.daemonHealth.mon.timeout = 600s']
   seen: 'mon "a" NOT found in quorum and health timeout is 0, mon will never fail over'
-  source: 'https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go'
+  source: 'https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go'
 - id: rook-not-found-quorum-mon-will-never-fail
   says: 'NOT found in quorum and health timeout is 0, mon will never fail'
   if: ['CephCluster spec.healthCheck.daemonHealth.mon.timeout = 0']
@@ -184,7 +184,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}'''}
   fix: ['CephCluster spec.healthCheck.daemonHealth.mon.timeout = 600s']
   seen: 'mon "a" NOT found in quorum and health timeout is 0, mon will never fail over'
-  source: 'https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go'
+  source: 'https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go'
 - id: rook-set-rook-user-defined-ceph-config-options
   says: 'failed to set Rook and/or user-defined Ceph config options before starting mons'
   weak: true
@@ -192,7 +192,7 @@ messages:
   cure: 'Bring back the nodes or pods of the missing monitors first. Rook then sets the options by itself.'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'W | op-mon: failed to set Rook and/or user-defined Ceph config options before starting mons; will retry after starting mons. failed to apply default Ceph configurations: failed to set all keys: exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-should-failover-mon-immediately
   says: shouldFailoverMonImmediately
   releases: rook >=1.18.0, rook <1.18.3

@@ -5,7 +5,7 @@ messages:
   cure: 'Let Rook finish. If the mon comes back to {name} or stays Pending, there is no other node for it: add one, or let spec.placement.mon of the CephCluster allow more nodes.'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'Both mons "b" and "a" are on node "worker-1". Evicting mon "b"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-cannot-start-3-mons-node-when-allowmultiplepernode
   says: 'cannot start 3 mons on {nodes} node(s) when allowMultiplePerNode is false'
   if: ['CephCluster no spec.mon.count']
@@ -15,7 +15,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":1}}}''', if: 'unless nodes are added'}
   seen: 'failed to perform validation before cluster creation: cannot start 3 mons on 1 node(s) when allowMultiplePerNode is false'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-cannot-start-mons-node-when-allowmultiplepernode
   says: 'cannot start {count} mons on {nodes} node(s) when allowMultiplePerNode is false'
   means: spec.mon.count is {count}, but the Kubernetes cluster has only {nodes} nodes, and each mon needs its own node
@@ -24,7 +24,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":1}}}''', if: 'for a new cluster on one or two nodes'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"allowMultiplePerNode":true}}}''', if: 'only for a test cluster'}
   seen: 'failed to perform validation before cluster creation: cannot start 3 mons on 1 node(s) when allowMultiplePerNode is false'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-cat-host-etc-hostname-no-such-file
   says: 'cat: /host/etc/hostname: No such file or directory'
   in: [rook-ceph-mon]
@@ -44,7 +44,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'rookcmd: ROOK_CEPH_MON_HOST is not set or is empty string'
-  source: https://github.com/rook/rook/blob/release-1.20/cmd/rook/ceph/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/cmd/rook/ceph/config.go
 - id: rook-ceph-mon-invalid-not-valid-range
   says: '"rook-ceph-mon-{mon}" is invalid{...}is not in the valid range'
   overrides: [kubernetes-not-valid-range-ips]
@@ -53,7 +53,7 @@ messages:
   cure: 'Set up Kubernetes with the old range (--service-cluster-ip-range), which is the simplest. Else the monmap must get new addresses: with the operator stopped, follow the guide to adopt an existing Ceph cluster in a new Kubernetes cluster, and keep copies of the mon directories first.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   seen: 'Service "rook-ceph-mon-a" is invalid: spec.clusterIPs: Invalid value: ["10.43.1.2"]: failed to allocate IP 10.43.1.2: the provided IP (10.43.1.2) is not in the valid range. The range of valid IPs is 10.96.0.0/12'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/disaster-recovery.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/disaster-recovery.md
 - id: rook-ceph-mon-invalid-provided-ip-already
   says: '"rook-ceph-mon-{mon}" is invalid{...}provided IP is already allocated'
   lasts: true
@@ -73,7 +73,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'with the key of the user in ceph-username'}
   seen: 'the cluster identity was not established: ceph secret is empty'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/info.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/info.go
 - id: rook-ceph-username-empty
   says: 'ceph username is empty'
   lasts: true
@@ -84,7 +84,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-username":"client.admin"}}''', if: 'for a cluster that Rook runs'}
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-username":"<user>"}}''', if: 'for an external one, with the user of the key'}
   seen: 'the cluster identity was not established: ceph username is empty'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/info.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/info.go
 - id: rook-cluster-fsid-empty
   says: 'cluster fsid is empty'
   lasts: true
@@ -94,7 +94,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"fsid":"<fsid>"}}''', if: 'with the fsid of the cluster'}
   - {reads: 'grep fsid /var/lib/rook/{ns}/{ns}.config', on: 'the node of a mon', if: 'if dataDirHostPath is /var/lib/rook'}
   seen: 'the cluster identity was not established: cluster fsid is empty'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/info.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/info.go
 - id: rook-configuring-pool-size-1-disabled-default
   says: 'configuring pool size as 1 is disabled by default'
   means: the pool shall keep a single copy, which Ceph forbids unless it is told that this is meant
@@ -104,7 +104,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"requireSafeReplicaSize":false}}}''', if: 'instead, only if its data may be lost'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'Error EPERM: configuring pool size as 1 is disabled by default.'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/OSDMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: rook-deployment-rook-ceph-osd-cannot-stopped-exit
   says: 'deployment rook-ceph-osd-{id} cannot be stopped{...}exit status 16'
   lasts: true
@@ -116,7 +116,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the upgrade'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd ok-to-stop {id}'}
   seen: 'failed to check if deployment "rook-ceph-osd-5" can be updated. max retries exceeded, last err: deployment rook-ceph-osd-5 cannot be stopped. exit status 16'
-  source: https://github.com/rook/rook/blob/release-1.3/pkg/operator/ceph/cluster/mon/util.go
+  source: https://github.com/rook/rook/blob/v1.3.11/pkg/operator/ceph/cluster/mon/util.go
 - id: rook-exec-timeout-waiting-process
   says: 'exec timeout waiting for process {command} to'
   if: ['Setting paxos_propose_interval > 5']
@@ -139,7 +139,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to tolerate a taint in spec.placement.mon'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"allowMultiplePerNode":true}}}''', if: 'only for a test cluster'}
   seen: 'failed to start ceph monitors: failed to assign pods to mons: failed to schedule mons'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-failed-fetch-pvc-mon
   says: 'failed to fetch pvc for mon "{pvc}"'
   releases: 'rook >=1.12'
@@ -150,7 +150,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment {pvc} --replicas=0', if: 'only if the other monitors have quorum'}
   seen: 'failed to fetch pvc for mon "rook-ceph-mon-a": persistentvolumeclaims "rook-ceph-mon-a" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-failed-fetch-pvc-mon-spec-volumeclaimtemplate-added
   says: 'failed to fetch pvc for mon "{pvc}"'
   if: ['CephCluster spec.mon.volumeClaimTemplate']
@@ -161,7 +161,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"volumeClaimTemplate":null}}}'''}
   seen: 'failed to fetch pvc for mon "rook-ceph-mon-a": persistentvolumeclaims "rook-ceph-mon-a" not found'
-  source: https://github.com/rook/rook/blob/release-1.11/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.11.11/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-failed-get-floating-mon-configmap-not-found
   says: 'failed to get floating mon configmap "{map}"{...}not found'
   lasts: true
@@ -170,7 +170,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} create configmap {map} --from-env-file=<file>', if: 'with the five DRBD_ variables in a file'}
   seen: 'failed to build floating mon template params: failed to get floating mon configmap "floating-mon": configmaps "floating-mon" not found'
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/cluster/mon/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/spec.go
 - id: rook-failed-place-new-mon-node
   says: 'failed to place new mon on a node'
   if: ['CephCluster spec.mon.count > 3']
@@ -181,7 +181,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":3}}}''', if: 'with three storage nodes'}
   seen: 'op-mon: failed to failover mon "d". failed to place new mon on a node: failed to schedule mons'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-failed-read-ceph-secret-file
   says: 'failed to read ceph secret file from'
   lasts: true
@@ -191,7 +191,7 @@ messages:
   - {changes: 'kubectl -n {ns} delete job rook-ceph-purge-osd', if: 'if the Job is rook-ceph-purge-osd'}
   - {reads: 'curl -fsSL -o osd-purge-{rook}.yaml https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/osd-purge.yaml'}
   seen: 'failed to read ceph secret file from "/var/lib/rook-ceph-mon/secret.keyring": open /var/lib/rook-ceph-mon/secret.keyring: no such file or directory'
-  source: https://github.com/rook/rook/blob/release-1.20/cmd/rook/ceph/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/cmd/rook/ceph/osd.go
 - id: rook-failed-read-existing-maxmonid
   says:
   - 'failed to read existing maxMonId'
@@ -206,8 +206,8 @@ messages:
   - 'failed to commit maxMonId after starting mon "d": failed to read existing maxMonId: strconv.Atoi: parsing "": invalid syntax'
   - 'E | ceph-spec: invalid max mon id "c". strconv.Atoi: parsing "c": invalid syntax'
   source:
-  - https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
-  - https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/cluster_info.go
+  - https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
+  - https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/cluster_info.go
 - id: rook-failed-schedule-canary-pod
   says:
   - 'failed to schedule canary pod(s)'
@@ -221,8 +221,8 @@ messages:
   - 'failed to schedule monitor: failed to schedule canary pod(s)'
   - 'sched-mon: canary pod scheduling failed retries'
   source:
-  - https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
-  - https://github.com/rook/rook/blob/release-1.7/pkg/operator/ceph/cluster/mon/mon.go
+  - https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
+  - https://github.com/rook/rook/blob/v1.7.11/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-failed-schedule-canary-pod-spec-mon-zones
   says: 'failed to schedule canary pod(s)'
   if: ['CephCluster spec.mon.zones.*.name']
@@ -234,7 +234,7 @@ messages:
   - {changes: 'kubectl label node <node> <failure domain label>=<zone>', if: 'if a node lacks its zone'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.mon.zones is wrong'}
   seen: 'failed to schedule monitor: failed to schedule canary pod(s)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-hostname-label-missing-node
   says: 'hostname label "{label}" is missing for node "{name}"'
   lasts: true
@@ -243,7 +243,7 @@ messages:
   run:
   - {changes: 'kubectl label node {name} {label}=<value>', if: 'with the value in the nodeSelector of its OSDs'}
   seen: 'W | op-k8sutil: hostname label "kubernetes.io/hostname" is missing for node "worker-2". Fallback to node name'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/node.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-hostname-not-found-node
   says: 'hostname not found on the node'
   in: [rook-ceph-operator, cephcluster]
@@ -253,7 +253,7 @@ messages:
   run:
   - {changes: 'kubectl label node <node> kubernetes.io/hostname=<host name>', if: 'for the node that lacks it, with the name that it had before'}
   seen: 'failed to get node info for node "worker-1": hostname not found on the node'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/node.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-ignoring-invalid-monitor
   says: 'ignoring invalid monitor {mon}'
   lasts: true
@@ -263,7 +263,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints'}
   seen: 'ignoring invalid monitor 10.96.1.2:6789'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/cluster_info.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/cluster_info.go
 - id: rook-invalid-ip-parsed-mon-endpoint
   says: 'invalid IP parsed from mon endpoint: {endpoint}'
   weak: true
@@ -273,7 +273,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints'}
   seen: 'W | op-mon: invalid IP parsed from mon endpoint: ceph1.example.com:6789'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-invalid-json-mon-mapping
   says: 'invalid JSON in mon mapping'
   if: ['CephCluster no spec.external.enable']
@@ -286,7 +286,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints'}
   - {changes: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=1', if: 'when mapping is valid again'}
   seen: 'E | ceph-spec: invalid JSON in mon mapping. unexpected end of JSON input'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/cluster_info.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/cluster_info.go
 - id: rook-invalid-update-datadirhostpath-change-not-allowed
   says: 'invalid update: DataDirHostPath change from "{old}" to "{new}" is not allowed'
   releases: 'rook <1.13'
@@ -329,7 +329,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":3}}}''', if: 'with three nodes or more'}
   seen: 'Error EBUSY: not enough monitors would be available (a) after stopping mons [a]'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: rook-not-enough-monitors-would-available-after-stopping
   says: 'not enough monitors would be available {...} after stopping mons'
   lasts: true
@@ -340,13 +340,13 @@ messages:
   - {changes: 'kubectl uncordon <node of the mon>', if: 'if its node is cordoned and the maintenance is over'}
   - {disrupts: 'kubectl -n {ns} edit deployment rook-ceph-mon-<missing mon>', if: 'if the missing mon needs the change that waits'}
   seen: 'retrying after 1m0s, last error: deployment rook-ceph-mon-b cannot be stopped. . Error EBUSY: not enough monitors would be available (b) after stopping mons [a]: exit status 16'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/Monitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Monitor.cc
 - id: rook-not-expected-create-new-cluster-info-did
   says: 'not expected to create new cluster info and did not find existing secret'
   means: the Secret rook-ceph-mon is missing in the namespace of the CephCluster, and without it nothing can talk to the mons
   cure: 'New cluster: wait, the Secret comes with the first mon. Existing cluster: put the Secret back from a backup, or build it again from the keyring files below dataDirHostPath as the disaster recovery guide says, before the operator starts fresh mons.'
   seen: 'failed to populate cluster info: not expected to create new cluster info and did not find existing secret'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/cluster_info.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/cluster_info.go
 - id: rook-place-new-mon-node-schedule-mons
   says: 'failed to place new mon on a node: failed to schedule mons'
   weak: true
@@ -354,7 +354,7 @@ messages:
   cure: 'Bring the node of the lost mon back, or add a node that spec.placement.mon of the CephCluster allows and its taints let in. The operator then replaces the mon by itself; until then no further mon may fail.'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'op-mon: failed to failover mon "a". failed to place new mon on a node: failed to schedule mons'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-pod-unbound-immediate-persistentvolumeclaims-storageclass-not-made
   says: 'pod has unbound immediate PersistentVolumeClaims'
   in: [rook-ceph-mon]
@@ -366,7 +366,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"volumeClaimTemplate":{"spec":{"storageClassName":"<class>"}}}}}''', if: 'if another class is meant'}
   seen: '0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. preemption: 0/3 nodes are available'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/pvc-cluster.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/pvc-cluster.md
 - id: rook-signal-interrupt
   says: 'signal: interrupt'
   in: ['rook-ceph-operator', 'ceph']
@@ -386,7 +386,7 @@ messages:
   means: 'spec.mon.count of the CephCluster asks for more than 9 mons'
   cure: 'Set spec.mon.count to 3 or 5; more mons make the quorum slower, not safer.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.mon.count: Invalid value: 11: spec.mon.count in body should be less than or equal to 9'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-unrecognized-config-option
   says: 'unrecognized config option ''{option}'''
   lasts: true
@@ -395,7 +395,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in spec.cephConfig'}
   seen: 'Error EINVAL: unrecognized config option ''osd_pool_default_sice'''
-  source: https://github.com/ceph/ceph/blob/main/src/mon/ConfigMonitor.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/ConfigMonitor.cc
 - id: rook-volume-node-affinity-conflict-monitor-lies-zone
   says: 'had volume node affinity conflict'
   in: [rook-ceph-mon]
@@ -404,7 +404,7 @@ messages:
   cure: 'Bring that node back, or a node in that zone. If it stays away, the operator replaces the monitor after 10 minutes, provided that the others have quorum. Do not delete the claim meanwhile.'
   look: ['PersistentVolume/{pv} spec.nodeAffinity']
   seen: '0/3 nodes are available: 3 node(s) had volume node affinity conflict.'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Advanced/ceph-mon-health.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/ceph-mon-health.md
 - id: rook-where-path-changed-hostpath-pvc
   says: 'where path has changed from hostPath to pvc'
   weak: true
@@ -412,7 +412,7 @@ messages:
   cure: 'Wait until each monitor has been replaced. If a new one stays Pending, see whether the StorageClass of the template makes volumes; it must not come from this Ceph cluster itself.'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'I | op-mon: skipping update for mon "rook-ceph-mon-a" where path has changed from hostPath to pvc'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-you-may-need-use-rook-config-override
   says: 'you may need to use the rook-config-override ConfigMap. output: {...}timed out'
   means: 'the first monitor runs, but does not answer the operator, so no setting can be written to Ceph'
@@ -428,4 +428,4 @@ messages:
   means: 'spec.mon.zones of the CephCluster lists more zones than spec.mon.count allows mons'
   cure: 'Set spec.mon.count to at least the number of zones, and to an odd number, such as 3.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.mon: Invalid value: "object": zones must be less than or equal to count'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go

@@ -32,7 +32,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"exporter":{"port":<port>}}}}''', if: 'from Rook 1.19.3 on, with a free port'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"exporter":{"hostNetwork":false}}}}''', if: 'instead'}
   seen: '0/3 nodes are available: 1 node(s) didn''t have free ports for the requested pod ports'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-did-not-match-pod-node-affinity-selector
   says: 'didn''t match Pod''s node affinity/selector'
   in: [rook-ceph-exporter]
@@ -65,7 +65,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the Prometheus operator is installed'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"enabled":false}}}''', if: 'instead'}
   seen: 'failed to enable service monitor, prometheus may need to be installed. failed to retrieve servicemonitor'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mgr/mgr.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/mgr.go
 - id: rook-label-key-kubernetes-hostname-does-not-exist
   says: 'label key "kubernetes.io/hostname" does not exist on node "{name}"'
   lasts: true
@@ -74,7 +74,7 @@ messages:
   run:
   - {changes: 'kubectl label node {name} kubernetes.io/hostname=<host name>', if: 'with the name that it had before'}
   seen: 'ceph exporter reconcile failed on op "unchanged": label key "kubernetes.io/hostname" does not exist on node "worker-3"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/nodedaemon/exporter.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/nodedaemon/exporter.go
 - id: rook-mountvolume-setup-failed-volume-ceph-conf-dir
   says: 'MountVolume.SetUp failed for volume "ceph-conf-dir"'
   in: [rook-ceph-exporter]
@@ -125,7 +125,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"exporter":{"limits":{"memory":"128Mi"}}}}}''', if: 'for the exporter, if its limit is lower'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"crashcollector":{"limits":{"memory":"128Mi"}}}}}''', if: 'for the crash collector, if its limit is lower'}
   seen: 'Last State: Terminated, Reason: OOMKilled, Exit Code: 137'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: rook-skip-mon-health-check-floating
   says: 'skip mon health check since floating mon'
   weak: true
@@ -133,7 +133,7 @@ messages:
   cure: 'Bring the node of a lost monitor back yourself, as Rook will not start another one. Two of the three monitors must run.'
   look: ['Pods {ns} mon_cluster={ns}']
   seen: 'I | ceph-cluster-controller: skip mon health check since floating mon "mon" is configured'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/monitoring.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/monitoring.go
 - id: rook-untolerated-taint
   says: 'had untolerated taint'
   in: [rook-ceph-crashcollector-pruner]

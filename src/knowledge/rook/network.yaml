@@ -7,14 +7,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'cluster address range can only be specified for multus if there is a cluster network selection'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/network.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/network.go
 - id: rook-addressranges-body-should-match
   says: 'addressRanges.{net} in body should match'
   lasts: true
   means: 'the range of the Ceph network is no network in CIDR notation'
   cure: 'Write each entry under spec.network.addressRanges as network and length of the prefix, for example 10.20.0.0/16, and not as a single address.'
   seen: 'The CephCluster "rook-ceph" is invalid: spec.network.addressRanges.public[0]: Invalid value: "10.20.0.0": spec.network.addressRanges.public[0] in body should match ''^[0-9a-fA-F:.]{2,}\/[0-9]{1,3}$'''
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/network-providers.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/network-providers.md
 - id: rook-applymultus-ca-not-mix-short-json-form
   says: 'ApplyMultus: Can''t mix short and JSON form'
   releases: 'rook <1.12'
@@ -35,7 +35,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"selectors":{"public":"<namespace>/<name>"}}}}''', if: 'with the NetworkAttachmentDefinition'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"provider":""}}}''', if: 'instead, for a new cluster on the pod network'}
   seen: 'failed to perform validation before cluster creation: both network selector values for public and cluster selector cannot be empty for multus provider'
-  source: https://github.com/rook/rook/blob/release-1.11/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.11.11/pkg/operator/ceph/cluster/cluster.go
 - id: rook-ceph-system-cannot-resource-network-attachment
   says: 'rook-ceph-system" cannot {verb} resource "network-attachment-definitions"'
   lasts: true
@@ -104,7 +104,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"multiClusterService":{"enabled":false}}}}''', if: 'if no other cluster shall reach this Ceph'}
   seen: 'failed to export service "rook-ceph-mon-a": failed to create exported service "rook-ceph-mon-a": the server could not find the requested resource (post serviceexports.multicluster.x-k8s.io)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/service.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/service.go
 - id: rook-failed-discover-network-cidrs-multus
   says: 'failed to discover network CIDRs for multus'
   means: the test pods that should tell Rook the address ranges of the Multus networks failed
@@ -113,7 +113,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to correct spec.network.selectors, or to write spec.network.addressRanges'}
   seen: 'failed to discover network CIDRs for multus, please correct any possible errors in the CephCluster spec.network.selectors, or use CephCluster spec.network.addressRanges to manually specify which network ranges to use'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/network.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/network.go
 - id: rook-failed-discover-network-cidrs-multus-job-looks-up
   says: 'failed to discover network CIDRs for multus'
   if: ['CephCluster spec.placement.all', 'CephCluster no spec.placement.osd']
@@ -136,8 +136,8 @@ messages:
   - 'failed to get node info for node "worker-1": failed to find any IP on node worker-1'
   - 'assignmon: couldn''t get node info for node "worker-1". failed to find any internal IP on node worker-1'
   source:
-  - https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/node.go
-  - https://github.com/rook/rook/blob/release-1.6/pkg/operator/ceph/cluster/mon/node.go
+  - https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/node.go
+  - https://github.com/rook/rook/blob/v1.6.11/pkg/operator/ceph/cluster/mon/node.go
 - id: rook-failed-parse-mon-addr
   says: 'failed to parse mon addr "{address}"'
   lasts: true
@@ -147,7 +147,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints'}
   seen: 'failed to persist expected mons in EndpointSlice: failed to parse mon addr "10.0.0.1": address 10.0.0.1: missing port in address'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-failed-parse-network-selector
   says: 'failed to parse "{net}" network selector "{selector}"'
   lasts: true
@@ -157,7 +157,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"selectors":{"{net}":"<namespace>/<name>"}}}}''', if: 'with the NetworkAttachmentDefinition'}
   seen: 'ceph public network selector provided for multus is invalid: failed to parse "public" network selector "rook-ceph/public_net": parsePodNetworkObjectText'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/network-providers.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/network-providers.md
 - id: rook-failed-place-new-mon-node-host-networking-monitor
   says: 'failed to place new mon on a node'
   if: ['CephCluster spec.network.provider = host']
@@ -178,7 +178,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"multiClusterService":{"enabled":false}}}}''', if: 'if no other cluster uses these mons'}
   seen: 'failed to export service "rook-ceph-mon-a": failed to resolve DNS for "c1.rook-ceph-mon-a.rook-ceph.svc.clusterset.local". no such host'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/service.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/service.go
 - id: rook-failed-resolve-dns-rook-ceph
   says: 'failed to resolve DNS for ".rook-ceph-'
   if: ['CephCluster no spec.network.multiClusterService.clusterID']
@@ -202,7 +202,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_OPERATOR_METRICS_BIND_ADDRESS":":<port>"}}''', if: 'instead, with a free port'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: 'gave up to run the operator manager: failed to run the controller-runtime manager: failed to start metrics server: failed to create listener: listen tcp :8080: bind: address already in use'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/operator.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/operator.yaml
 - id: rook-host-network-cluster-but-mon
   says: 'host network is {state} for the cluster but mon "{mon}" is'
   weak: true
@@ -210,7 +210,7 @@ messages:
   cure: Let Rook replace the mons one after the other, which takes some minutes each; keep a free node for it. Do not restart several mons at once.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'host network is enabled for the cluster but mon "a" is not running on host IP address'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-host-network-not-allowed-used
   says: 'Host network is not allowed to be used'
   lasts: true
@@ -228,7 +228,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"provider":"<former>"}}}''', if: 'if the CephCluster has the new provider already'}
   seen: 'invalid update: network provider change from "" to "multus" is not allowed'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/network.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/network.go
 - id: rook-least-one-network-selector-must-specified
   says: 'at least one network selector must be specified when using'
   means: spec.network.provider is multus, but spec.network.selectors is empty
@@ -237,7 +237,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"selectors":{"public":"<namespace>/<name>"}}}}''', if: 'with the NetworkAttachmentDefinition'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"provider":""}}}''', if: 'instead, for a new cluster on the pod network'}
   seen: 'failed to validate network spec for cluster in namespace "rook-ceph": at least one network selector must be specified when using the "multus" network provider'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/network.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/network.go
 - id: rook-legacy-hostnetwork-setting
   says: 'the legacy hostNetwork setting'
   means: spec.network.hostNetwork is true beside a provider, and the two exclude each other
@@ -247,7 +247,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"hostNetwork":null}}}'''}
   fix: ['CephCluster no spec.network.hostNetwork']
   seen: 'the legacy hostNetwork setting is only valid with the default network provider ("") and not with ''"host"'''
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/network.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/network.go
 - id: rook-listen-tcp-bind-address-already-use
   says: 'listen tcp {address}: bind: address already in use'
   in: [rook-ceph-operator]
@@ -270,7 +270,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"multiClusterService":{"enabled":false}}}}'''}
   fix: ['CephCluster spec.network.multiClusterService.enabled = false']
   seen: 'failed to perform validation before cluster creation: minimum ceph version to support multi cluster service is "17.2.6-0 quincy", but is running 17.2.5-0 quincy'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-monitors-same-host-networking-allowmultiplepernode
   says: 'monitors on the same host with host networking and allowMultiplePerNode is'
   means: spec.mon.allowMultiplePerNode is true together with host networking, and two mons of one node would need the same port
@@ -280,7 +280,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"allowMultiplePerNode":false}}}'''}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":1}}}''', if: 'for a new cluster without a node for each mon'}
   seen: 'refusing to deploy 3 monitors on the same host with host networking and allowMultiplePerNode is true. only one monitor per node is allowed'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-network-canary-job-did-not-return-status
   says: 'network canary job did not return network status'
   means: Multus put no network status on the test pod, so the additional network was not attached
@@ -290,14 +290,14 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to leave the test out by spec.network.addressRanges'}
   - {reads: 'ls /etc/cni/net.d', on: 'that node', if: 'on the node of the test pod, where Multus must come first'}
   seen: 'ceph "public" network canary job did not return network status'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/network.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/network.go
 - id: rook-network-compression-requires-ceph-quincy-v17-newer
   says: 'network compression requires Ceph Quincy (v17) or newer'
   weak: true
   means: 'spec.network.connections.compression is switched on, which Ceph can do since release 17, so the data go uncompressed'
   cure: 'Upgrade Ceph to 17 or later if you want the compression. Nothing is broken.'
   seen: 'W | ceph-cluster-controller: network compression requires Ceph Quincy (v17) or newer, skipping for current ceph "16.2.15-0 pacific"'
-  source: https://github.com/rook/rook/blob/release-1.13/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.13.10/pkg/operator/ceph/cluster/cluster.go
 - id: rook-network-provider-before-new-enabled
   says: 'network provider must be disabled (reverted to empty string) before a new provider is enabled'
   if: ['CephCluster no spec.network.provider']
@@ -316,7 +316,7 @@ messages:
   cure: Put the former value back. If the change is really wanted, set the provider to "" first and wait until the cluster is healthy, then set the new one.
   look: ['CephCluster spec.network.provider']
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.network.provider: Invalid value: "string": network provider must be disabled (reverted to empty string) before a new provider is enabled'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-network-ranges-can-only-specified
   says: 'network ranges can only be specified for'
   means: spec.network.addressRanges is set, but the provider is neither host nor multus
@@ -325,7 +325,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"addressRanges":null}}}''', if: 'if the cluster stays on the pod network'}
   seen: 'network ranges can only be specified for "host" and "multus" network providers'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/network.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/network.go
 - id: rook-network-ranges-invalid
   says: 'network ranges are invalid:'
   means: an entry of spec.network.addressRanges is not a network in CIDR form
@@ -334,14 +334,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to validate network spec: 1 network ranges are invalid: ["192.168.20.5"]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/network.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/network.go
 - id: rook-network-seems-flaky-time-clients-started-becoming
   says: 'network seems flaky; the time since clients started becoming ready'
   weak: true
   means: 'in the network test the pods got ready far apart, which shows that the Multus network loses packets or is too slow for Ceph'
   cure: 'Run the test again when the network is quiet. If the message comes back, look at switches, MTU and bandwidth of that network before you put a CephCluster on it.'
   seen: 'network seems flaky; the time since clients started becoming ready until now is greater than 30s'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/multus/validation.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/multus/validation.go
 - id: rook-results-configmap-rook-ceph-network-canary-timed
   says: 'results ConfigMap rook-ceph-network-{net}-canary. timed out waiting for results ConfigMap'
   means: the test pod for the {net} network did not run, mostly because Multus cannot attach the network or no node accepts the pod
@@ -360,7 +360,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: '"public" network selector "rook-ceph/a,rook-ceph/b" has multiple (2) selections, which is not supported'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/network.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/network.go
 - id: rook-skipping-stopping-mon-during-failover-host
   says: 'skipping stopping mon "{mon}" during failover, since with host networking a new mon cannot be started on the same node'
   weak: true
@@ -368,21 +368,21 @@ messages:
   cure: 'Bring the node of monitor {mon} back, or provide one more node that spec.placement.mon of the CephCluster allows.'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'I | op-mon: skipping stopping mon "b" during failover, since with host networking a new mon cannot be started on the same node'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-spec-network-ipfamily-unsupported-value
   says: 'spec.network.ipFamily: Unsupported value: "{value}"'
   lasts: true
   means: 'spec.network.ipFamily of the CephCluster is {value}, and it must be a single family'
   cure: 'Set spec.network.ipFamily to IPv4 or IPv6. For both at once set spec.network.dualStack to true.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.network.ipFamily: Unsupported value: "DualStack": supported values: "IPv4", "IPv6"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-spec-network-provider-unsupported-value
   says: 'spec.network.provider: Unsupported value: "{value}"'
   lasts: true
   means: 'spec.network.provider of the CephCluster is {value}, and Rook knows only host and multus'
   cure: 'Set spec.network.provider to host or multus, or remove it for the ordinary pod network.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.network.provider: Unsupported value: "hostNetwork": supported values: "", "host", "multus"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-specified-network-attachment-definition-selector
   says:
   - 'specified network attachment definition for selector "{selector}" does not exist'
@@ -397,8 +397,8 @@ messages:
   - 'specified network attachment definition for selector "public" does not exist: network-attachment-definitions.k8s.cni.cncf.io "ceph-public" not found'
   - 'specified network attachment definition "ceph-public" in namespace "rook-ceph" for selector "public" does not exist: network-attachment-definitions.k8s.cni.cncf.io "ceph-public" not found'
   source:
-  - https://github.com/rook/rook/blob/release-1.11/pkg/operator/ceph/cluster/cluster.go
-  - https://github.com/rook/rook/blob/release-1.11/pkg/operator/ceph/config/network.go
+  - https://github.com/rook/rook/blob/v1.11.11/pkg/operator/ceph/cluster/cluster.go
+  - https://github.com/rook/rook/blob/v1.11.11/pkg/operator/ceph/config/network.go
 - id: rook-unable-bind-monitor-3300
   says: 'unable to bind monitor to {...}:3300]:3300'
   in: [rook-ceph-mon]
@@ -427,10 +427,10 @@ messages:
   means: 'the network test was not told which network to test'
   cure: 'Name the NetworkAttachmentDefinition as NAMESPACE/NAME with --public-network or --cluster-network, or in the config file: the same that spec.network.selectors of the CephCluster is to get.'
   seen: 'validation test config is invalid: at least one of publicNetwork and clusterNetwork must be specified'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/multus/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/multus/config.go
 - id: rook-validation-test-config-invalid-osdspernode-must-set
   says: 'validation test config is invalid: {...}osdsPerNode must be set in at least one config'
   means: 'no node type in the config file of the network test has osdsPerNode, and the test needs it to know how many pods it must start'
   cure: 'Set osdsPerNode to the number of OSDs on a node, in at least one entry of nodeTypes.'
   seen: 'validation test config is invalid: osdsPerNode must be set in at least one config'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/multus/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/multus/config.go

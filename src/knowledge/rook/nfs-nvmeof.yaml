@@ -6,7 +6,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool <name> --type merge -p ''{"spec":{"erasureCoded":null,"replicated":{"size":3}}}''', if: 'with the name of its CephBlockPool'}
   seen: 'invalid CephBlockPool spec: ceph built-in pool "builtin-mgr" cannot be erasure coded'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/pool.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/pool.go
 - id: rook-cluster-listrbdpv
   says: 'cluster.listRBDPV('
   in: [rook-ceph-operator]
@@ -80,7 +80,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephnvmeofgateway <name> --type merge -p ''{"spec":{"group":"<group>"}}''', if: 'with a name for the group'}
   seen: 'invalid nvmeof gateway: gateway group name is required'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/nvmeof/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/nvmeof/controller.go
 - id: rook-get-nvme-image-ceph-config-mgr-cephadm
   says: 'failed to get NVMe-oF image from ceph config (mgr/cephadm/container_image_nvmeof)'
   lasts: true
@@ -89,7 +89,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephnvmeofgateway <name> --type merge -p ''{"spec":{"image":"quay.io/ceph/nvmeof:<release>"}}''', if: 'with a release that fits Ceph'}
   seen: 'failed to make deployment for "a": failed to get NVMe-oF image from ceph config (mgr/cephadm/container_image_nvmeof): failed to get config setting "mgr/cephadm/container_image_nvmeof" for user "mgr": exit status 2'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/nvmeof/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/nvmeof/spec.go
 - id: rook-invalid-configuration-pool-name-required
   says: 'invalid configuration: pool name is required'
   lasts: true
@@ -98,7 +98,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephnvmeofgateway <name> --type merge -p ''{"spec":{"pool":"<pool>"}}''', if: 'with a replicated pool'}
   seen: 'failed to reconcile CephNVMeOFGateway "rook-ceph/gw". invalid configuration: pool name is required'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Block-Storage-RBD/nvme-of.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Block-Storage-RBD/nvme-of.md
 - id: rook-kerberos-enabled-volumesource-but-no-source
   says: 'Kerberos is enabled with {part} from a VolumeSource, but no source is specified'
   means: spec.security.kerberos of the CephNFS has an empty volumeSource for its {part}
@@ -106,7 +106,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephnfs <name>', if: 'to name the volumeSource'}
   seen: 'failed to validate security spec for CephNFS "rook-ceph/my-nfs": Kerberos is enabled with keytab from a VolumeSource, but no source is specified'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/nfs.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/nfs.go
 - id: rook-least-one-active-server-required
   says: 'at least one active server required'
   lasts: true
@@ -115,7 +115,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephnfs <name> --type merge -p ''{"spec":{"server":{"active":1}}}''', if: 'with the name of the CephNFS'}
   seen: 'invalid ceph nfs "my-nfs" arguments: at least one active server required'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/nfs/nfs.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/nfs/nfs.go
 - id: rook-nvme-gateway-image-not-specified-cr
   says: 'NVMe-oF gateway image not specified in the CR'
   lasts: true
@@ -124,7 +124,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephnvmeofgateway <name> --type merge -p ''{"spec":{"image":"quay.io/ceph/nvmeof:<release>"}}''', if: 'with a release of the gateway'}
   seen: 'NVMe-oF gateway image not specified in the CR and ceph config key mgr/cephadm/container_image_nvmeof is empty'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/nvmeof/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/nvmeof/spec.go
 - id: rook-pull-access-denied
   says:
   - 'pull access denied'
@@ -143,7 +143,7 @@ messages:
   - 'Failed to pull image "registry.example.com/ceph:v19": pull access denied, repository does not exist or may require authorization'
   - 'Failed to pull image "registry.example.com/ceph:v19": unauthorized: authentication required'
   - 'Failed to pull image "registry.example.com/ceph:v19": no basic auth credentials'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Getting-Started/Prerequisites/authenticated-registry.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Getting-Started/Prerequisites/authenticated-registry.md
 - id: rook-pull-access-denied-registry-wants-login
   says:
   - 'pull access denied'
@@ -171,7 +171,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephnfs <name>', if: 'to correct spec.security.sssd.sidecar'}
   seen: 'System Security Services Daemon (SSSD) sidecar is enabled with additional file containing duplicate subPath "ca-certs"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/nfs.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/nfs.go
 - id: rook-sidecar-enabled-config-volumesource-but-no-source
   says: 'sidecar is enabled with config from a VolumeSource, but no source is specified'
   lasts: true
@@ -180,7 +180,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephnfs <name>', if: 'to correct spec.security.sssd.sidecar'}
   seen: 'failed to validate security spec for CephNFS "rook-ceph/my-nfs": System Security Services Daemon (SSSD) sidecar is enabled with config from a VolumeSource, but no source is specified'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/nfs.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/nfs.go
 - id: rook-skipping-reconcile-nfs-daemon-label
   says: 'skipping reconcile of nfs daemon "{nfs}" with label'
   means: 'somebody put the label ceph.rook.io/do-not-reconcile on the Deployment of an NFS server, so the operator leaves it as it is'
@@ -188,7 +188,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} label deployment -l app=rook-ceph-nfs ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
   seen: 'W | ceph-nfs-controller: skipping reconcile of nfs daemon "a" with label "ceph.rook.io/do-not-reconcile"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/nfs/nfs.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/nfs/nfs.go
 - id: rook-system-security-services-daemon-sssd-enabled
   says: 'System Security Services Daemon (SSSD) is enabled, but no runtime option is specified'
   means: spec.security.sssd of the CephNFS lacks sidecar, so Rook does not know how to run SSSD
@@ -197,7 +197,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephnfs <name> --type merge -p ''{"spec":{"security":{"sssd":{"sidecar":{"image":"<image>"}}}}}''', if: 'with an image that has sssd'}
   - {changes: 'kubectl -n {ns} patch cephnfs <name> --type merge -p ''{"spec":{"security":{"sssd":null}}}''', if: 'instead, without SSSD'}
   seen: 'failed to validate security spec for CephNFS "rook-ceph/my-nfs": System Security Services Daemon (SSSD) is enabled, but no runtime option is specified; supported: [runInSidecar]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/nfs.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/nfs.go
 - id: rook-system-security-services-daemon-sssd-sidecar-enabled
   says: 'System Security Services Daemon (SSSD) sidecar is enabled, but no image is specified'
   lasts: true
@@ -207,7 +207,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephnfs <name> --type merge -p ''{"spec":{"security":{"sssd":{"sidecar":{"image":"<image>"}}}}}''', if: 'with an image that has sssd'}
   - {changes: 'kubectl -n {ns} patch cephnfs <name> --type merge -p ''{"spec":{"security":{"sssd":null}}}''', if: 'instead, without SSSD'}
   seen: 'failed to validate ceph nfs "files" arguments: System Security Services Daemon (SSSD) sidecar is enabled, but no image is specified'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/nfs.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/nfs.go
 - id: rook-unable-find-keyring-var-lib-ceph-radosgw
   says: 'unable to find a keyring on /var/lib/ceph/radosgw/'
   in: [rook-ceph-nfs]

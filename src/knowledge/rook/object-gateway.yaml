@@ -9,7 +9,7 @@ messages:
   - {changes: 'kubectl -n {ns} create secret generic <new-secret> --from-file=cabundle=<file>', if: 'with the certificates in a file'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"caBundleRef":"<new-secret>"}}}''', if: 'then'}
   seen: CaBundle secret should be 'Opaque' type
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-cabundle-secret-should-opaque-type-spec-gateway-cabundleref
   says: 'CaBundle secret should be ''Opaque'' type'
   if: ['Object spec.gateway.caBundleRef']
@@ -30,13 +30,13 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"readAffinity":null}}}''', if: 'unless Ceph is upgraded to release 20'}
   seen: 'can''t set RGW read affinity for ceph version below v20 (tentacle)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-ceph-zone-not-found
   says: 'ceph zone "{zone}" not found'
   means: 'the zone {zone} does not exist in Ceph yet, so no gateway can serve it'
   cure: 'See why the CephObjectZone {zone} is not Ready; its event names the reason. If spec.zone.name of the CephObjectStore is misspelt, make the store again with the right name.'
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". ceph zone "zone-a" not found: exit status 2'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/controller.go
 - id: rook-ciphers-requires-least-one-tls-version-1
   says: 'ciphers requires at least one TLS version of 1.2 or below'
   lasts: true
@@ -46,7 +46,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   seen: 'invalid object store "media" arguments: ciphers requires at least one TLS version of 1.2 or below to be enabled in sslOptions'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/object.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/object.go
 - id: rook-commit-rgw-configuration-period-changes-signal
   says: 'failed to commit RGW configuration period changes{...}signal: interrupt'
   means: Ceph answered too slowly for the last step in making the object store
@@ -75,7 +75,7 @@ messages:
   means: 'an OSD is full, so the user of the operator cannot be written to the object store'
   cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then goes on by itself.'
   seen: 'failed to create or retrieve rgw admin ops user: failed to create object user "rgw-admin-ops-user". error code 1 for object store "my-store": failed to create s3 user. : signal: interrupt'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/admin.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/admin.go
 - id: rook-did-not-match-pod-anti-gateways-host-network
   says: 'didn''t match pod anti-affinity rules'
   in: [rook-ceph-rgw]
@@ -88,7 +88,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"instances":<number>}}}''', if: 'with the number of nodes that may run a gateway'}
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"hostNetwork":false}}}''', if: 'instead, if no client needs the addresses of the nodes'}
   seen: '0/3 nodes are available: 3 node(s) didn''t match pod anti-affinity rules.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-either-port-secureport-fields-should-not-zero
   says: 'either of port or securePort fields should be not be zero'
   means: the CephObjectStore has neither spec.gateway.port nor securePort, so its gateways would not listen anywhere
@@ -97,7 +97,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"port":80}}}''', if: 'for plain HTTP'}
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"securePort":443,"sslCertificateRef":"<secret>"}}}''', if: 'instead, for TLS'}
   seen: 'invalid create: either of port or securePort fields should be not be zero'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/object.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/object.go
 - id: rook-error-when-evicting-pods-rook-ceph-rgw
   says: 'error when evicting pods/"rook-ceph-rgw-{store}-a-{pod}"'
   if: ['PodDisruptionBudget/rook-ceph-rgw-{store} status.expectedPods = 1']
@@ -127,7 +127,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin caps add --uid=rgw-admin-ops-user --caps="accounts=*" --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} > /dev/null'}
   seen: 'failed to reconcile CephObjectStoreAccount "rook-ceph/team". failed to check if account exists: AccessDenied tx00000 my-store'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/admin.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/admin.go
 - id: rook-failed-commit-rgw-configuration-period
   says: 'failed to commit RGW configuration period'
   if: ['Ceph health.checks.OSD_FULL']
@@ -135,7 +135,7 @@ messages:
   means: 'an OSD is full, so the settings of the object store cannot be written'
   cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then goes on by itself.'
   seen: 'failed to commit RGW configuration period changes%!(EXTRA []string=[]): signal: interrupt'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/admin.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/admin.go
 - id: rook-failed-fetch-tls-certificate
   says: 'failed to fetch TLS certificate from "{path}"'
   lasts: true
@@ -144,7 +144,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"service":{"annotations":{"service.beta.openshift.io/serving-cert-secret-name":null}},"sslCertificateRef":"<secret>"}}}''', if: 'outside OpenShift, with the Secret of a certificate'}
   seen: 'failed to fetch TLS certificate from "/var/run/secrets/kubernetes.io/serviceaccount/service-ca.crt": open /var/run/secrets/kubernetes.io/serviceaccount/service-ca.crt: no such file or directory'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go
 - id: rook-failed-get-secret-containing-tls-certificate-defined
   says: 'failed to get secret "{secret}" containing TLS certificate defined in'
   means: spec.gateway.sslCertificateRef of the CephObjectStore names the Secret {secret}, which does not exist
@@ -153,7 +153,7 @@ messages:
   - {changes: 'kubectl -n {ns} create secret tls {secret} --cert=<certificate file> --key=<key file>', if: 'with the certificate and its key in files'}
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<secret>"}}}''', if: 'instead, if the name is wrong'}
   seen: 'failed to get secret "rgw-tls" containing TLS certificate defined in "my-store": secrets "rgw-tls" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go
 - id: rook-failed-parse-insecure-tls-bool-option
   says: 'failed to parse insecure tls bool option'
   lasts: true
@@ -163,7 +163,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret <secret> --type merge -p ''{"data":{"insecureSkipVerify":null}}''', if: 'to let Rook check the certificate'}
   seen: 'failed to fetch CA cert to establish TLS connection with object store "rook-ceph/my-store": failed to parse insecure tls bool option: strconv.ParseBool: parsing "yes": invalid syntax'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go
 - id: rook-forcefully-disabled-s3-swift-prefix-given-slash
   says: 'Forcefully disabled S3 as the swift prefix is given as a slash'
   in: [rook-ceph-operator]
@@ -173,7 +173,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"protocols":{"swift":{"urlPrefix":"swift"}}}}''', if: 'if S3 shall work, too, and Swift clients can take another path'}
   seen: 'W | ceph-object-controller: Forcefully disabled S3 as the swift prefix is given as a slash /. Ignoring any S3 options (including Enabled=true)!'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-get-kubernetes-secrets-referring-tls-certificates
   says: 'failed to get Kubernetes secrets referring the TLS certificates: secrets "{secret}" not found'
   lasts: true
@@ -194,7 +194,7 @@ messages:
   - {changes: 'kubectl -n {ns} create secret tls <new-secret> --cert=<certificate file> --key=<key file>', if: 'with the certificate and its key in files'}
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<new-secret>"}}}''', if: 'then'}
   seen: 'failed to get TLS certificate from secret, token is "Opaque" but key "cert" does not exist'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go
 - id: rook-get-tls-certificate-secret-unknown-type
   says: 'failed to get TLS certificate from secret, unknown secret type "{type}"'
   means: the Secret in spec.gateway.sslCertificateRef has the type {type}, which Rook does not read
@@ -204,7 +204,7 @@ messages:
   - {changes: 'kubectl -n {ns} create secret tls <new-secret> --cert=<certificate file> --key=<key file>', if: 'with the certificate and its key in files'}
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<new-secret>"}}}''', if: 'then'}
   seen: 'failed to get TLS certificate from secret, unknown secret type "kubernetes.io/dockerconfigjson"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go
 - id: rook-http-code-500-suggests-rgw-misconfiguration
   says: 'HTTP code 500 suggests an RGW misconfiguration'
   lasts: true
@@ -216,7 +216,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> <option>', if: 'if it was in the settings of Ceph'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'afterwards'}
   seen: 'Startup probe failed: FAIL: HTTP code 500 suggests an RGW misconfiguration.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw-probe.sh
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw-probe.sh
 - id: rook-implicittenantsetting-can-only-swift-s3-true-false
   says: 'ImplicitTenantSetting can only be ''swift'', ''s3'', ''true'' or ''false'', not "{value}"'
   lasts: true
@@ -225,7 +225,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"auth":{"keystone":{"implicitTenants":"<choice>"}}}}''', if: 'with swift, s3, true or false'}
   seen: 'failed to create object store: ImplicitTenantSetting can only be ''swift'', ''s3'', ''true'' or ''false'', not "yes"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/config.go
 - id: rook-insufficient-cpu
   says: 'Insufficient cpu'
   in: [rook-ceph-mon, rook-ceph-mgr, rook-ceph-osd, rook-ceph-mds, rook-ceph-rgw]
@@ -238,7 +238,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"requests":{"cpu":"<cpu>"}}}}}''', if: 'for an MDS'}
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"resources":{"requests":{"cpu":"<cpu>"}}}}}''', if: 'for a gateway'}
   seen: '0/3 nodes are available: 3 Insufficient cpu.'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/charts/rook-ceph-cluster/values.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/charts/rook-ceph-cluster/values.yaml
 - id: rook-insufficient-memory
   says: 'Insufficient memory'
   in: [rook-ceph-mon, rook-ceph-mgr, rook-ceph-osd, rook-ceph-mds, rook-ceph-rgw]
@@ -251,7 +251,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"requests":{"memory":"<size>"}}}}}''', if: 'for an MDS'}
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"resources":{"requests":{"memory":"<size>"}}}}}''', if: 'for a gateway'}
   seen: '0/3 nodes are available: 3 Insufficient memory.'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/charts/rook-ceph-cluster/values.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/charts/rook-ceph-cluster/values.yaml
 - id: rook-least-one-port-secureport-should-non-zero
   says: 'At least one of Port or SecurePort should be non-zero'
   means: the gateway of the CephObjectStore has no port
@@ -260,7 +260,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"port":80}}}''', if: 'for plain HTTP'}
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"securePort":443,"sslCertificateRef":"<secret>"}}}''', if: 'instead, for TLS'}
   seen: 'At least one of Port or SecurePort should be non-zero'
-  source: https://github.com/rook/rook/blob/master/pkg/apis/ceph.rook.io/v1/object.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/object.go
 - id: rook-lookup-rook-ceph-rgw-no-such-host
   says: 'lookup rook-ceph-rgw-{store} on {server}: no such host'
   if: ['Deployment/rook-ceph-operator spec.template.spec.hostNetwork', 'Deployment/rook-ceph-operator spec.template.spec.dnsPolicy = ClusterFirst']
@@ -294,7 +294,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {value} --type merge -p ''{"spec":{"gateway":{"resources":{"limits":{"memory":"2Gi"}}}}}''', if: 'if its limit is lower'}
   seen: 'Last State: Terminated, Reason: OOMKilled, Exit Code: 137'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Object-Storage/ceph-object-store-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Object-Storage/ceph-object-store-crd.md
 - id: rook-oomkilled-in-rgw
   says: 'OOMKilled'
   in: [rook-ceph-rgw]
@@ -306,7 +306,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"resources":{"limits":{"memory":"2Gi"}}}}}''', if: 'if its limit is lower'}
   seen: 'Last State: Terminated, Reason: OOMKilled, Exit Code: 137'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Object-Storage/ceph-object-store-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Object-Storage/ceph-object-store-crd.md
 - id: rook-os-authtype-not-supported
   says: 'OS_AUTHTYPE {type} is not supported'
   lasts: true
@@ -316,7 +316,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret <secret> --type merge -p ''{"stringData":{"OS_AUTH_TYPE":"password","OS_USERNAME":"<user>","OS_PASSWORD":"<password>"}}''', if: 'with the access of a service user'}
   seen: 'OS_AUTHTYPE v3applicationcredential is not supported. Only OS_AUTH_TYPE password is supported!'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/config.go
 - id: rook-os-identity-api-version-not-supported
   says: 'OS_IDENTITY_API_VERSION {version} is not supported'
   lasts: true
@@ -329,7 +329,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch secret <secret> --type merge -p ''{"stringData":{"OS_IDENTITY_API_VERSION":"3"}}''', if: 'with the name of that Secret'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"auth":{"keystone":{"url":"<address>"}}}}''', if: 'if the address ends with /v2.0'}
   seen: 'OS_IDENTITY_API_VERSION 2.0 is not supported! Only OS_IDENTITY_API_VERSION 3 is supported!'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/config.go
 - id: rook-plain-http-request-sent-https-port
   says: 'The plain HTTP request was sent to HTTPS port'
   lasts: true
@@ -370,7 +370,7 @@ messages:
   cure: 'Get all placement groups active first; "ceph health detail" names the OSDs that are missing. The gateway then starts by itself.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'Startup probe failed: RGW health check failed with error code: 7. the RGW likely cannot be reached by clients'
-  source: 'https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw-probe.sh'
+  source: 'https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw-probe.sh'
 - id: rook-rgw-rest-api-connection-url-name-service
   says: 'RGW REST API failed {method}, connection error (url={scheme}://{host}:{port}/{...}Name or service not known'
   means: 'the dashboard calls the gateway by the name {host}, mostly that of its node, and the DNS of the cluster does not know this name'
@@ -398,7 +398,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfigFromSecret":{"{option}":{"name":"<secret>","key":"<key>"}}}}}''', if: 'with the Secret and its key'}
   seen: 'invalid object store "rook-ceph/my-store" rgwConfigFromSecret value "rgw_keystone_admin_password"={LocalObjectReference:{Name:} Key:pw Optional:<nil>}'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/config.go
 - id: rook-secureport-value-must-between-0-65535
   says: 'securePort value of {port} must be between 0 and 65535'
   lasts: true
@@ -407,7 +407,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"securePort":443}}}''', if: 'for TLS on the usual port'}
   seen: 'invalid object store "my-store": securePort value of 70000 must be between 0 and 65535'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/object.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/object.go
 - id: rook-skipping-reconcile-rgw
   says: 'skipping reconcile of rgw'
   means: 'somebody put the label ceph.rook.io/do-not-reconcile on the Deployment of the object store, so the operator leaves it as it is'
@@ -415,7 +415,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} label deployment -l app=rook-ceph-rgw ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
   seen: 'W | ceph-object-controller: skipping reconcile of rgw deployment with label "ceph.rook.io/do-not-reconcile"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go
 - id: rook-spec-gateway-instances-must-set-least-1
   says: 'spec.gateway.instances must be set to at least 1'
   means: spec.gateway.instances of the CephObjectStore is 0 or missing, so the store has no gateway to answer
@@ -423,7 +423,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"instances":1}}}'''}
   seen: 'W | ceph-object-controller: spec.gateway.instances must be set to at least 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go
 - id: rook-unable-lookup-secret-object-store
   says: 'unable to lookup secret for object store "{where}/{store}" rgwConfigFromSecret'
   lasts: true
@@ -434,7 +434,7 @@ messages:
   - {changes: 'kubectl -n {where} create secret generic <secret> --from-file=<key>=<file>', if: 'if the Secret is missing'}
   - {changes: 'kubectl -n {where} edit cephobjectstore {store}', if: 'if its name or key is wrong'}
   seen: 'unable to lookup secret for object store "rook-ceph/my-store" rgwConfigFromSecret "rgw_keystone_admin_password": key "password" not found in secret "keystone"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/config.go
 - id: rook-unknown-field-spec-gateway-allnodes
   says: 'unknown field "spec.gateway.allNodes"'
   lasts: true
@@ -458,7 +458,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret <secret> --type merge -p ''{"stringData":{"OS_USER_DOMAIN_NAME":"<domain>","OS_PROJECT_DOMAIN_NAME":"<domain>"}}''', if: 'for a service user whose project lies in its own domain'}
   seen: 'The user domain name does not match the project domain name.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/config.go
 - id: rook-x509-certificate-valid-not-rook-ceph-rgw
   says: 'x509: certificate is valid for {...}, not rook-ceph-rgw-{service}'
   means: the certificate of the object store lacks the name of its Service, by which the operator calls it
@@ -467,4 +467,4 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw', if: 'when its Secret has the new certificate'}
   seen: 'Get "https://rook-ceph-rgw-my-store.rook-ceph.svc:443/admin/user": x509: certificate is valid for s3.example.org, not rook-ceph-rgw-my-store.rook-ceph.svc'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Object-Storage-RGW/object-storage.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Object-Storage-RGW/object-storage.md

@@ -24,14 +24,14 @@ messages:
   means: 'the CephObjectRealm {realm} exists, but Ceph does not have that realm yet'
   cure: 'Wait a minute; Rook tries again by itself. If the message stays, the events of the CephObjectRealm {realm} tell why it was not created or pulled.'
   seen: 'failed to reconcile CephObjectZoneGroup "rook-ceph/zonegroup-a". ceph realm "realm-a" not found: exit status 2'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/zonegroup/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/zonegroup/controller.go
 - id: rook-ceph-zone-group-not-found
   says: 'ceph zone group "{group}" not found'
   weak: true
   means: 'the CephObjectZoneGroup {group} exists, but Ceph does not have that zone group yet'
   cure: 'Wait a minute; Rook tries again by itself. If the message stays, the events of the CephObjectZoneGroup {group} tell why it was not made in Ceph.'
   seen: 'failed to reconcile CephObjectZone "rook-ceph/zone-a". ceph zone group "zonegroup-a" not found: exit status 2'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/zone/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/zone/controller.go
 - id: rook-cephobjectrealm-ceph-rook-not-found
   says: 'CephObjectRealm.ceph.rook.io "{realm}" not found'
   lasts: true
@@ -47,7 +47,7 @@ messages:
   means: 'spec.zone.name of a CephObjectStore names the CephObjectZone {zone}, which does not exist in its namespace'
   cure: 'Make the CephObjectZone {zone} in the namespace of the object store. If the name is misspelt, make the CephObjectStore again with the right one. A store that stands alone needs no spec.zone.'
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". CephObjectZone.ceph.rook.io "zone-a" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/controller.go
 - id: rook-cephobjectzone-not-ready
   says: 'CephObjectZone "{zone}" is not ready'
   means: 'the object store waits for its zone, and the CephObjectZone {zone} has not reached the phase Ready'
@@ -86,7 +86,7 @@ messages:
   means: 'the CephObjectStore belongs to a CephObjectZone, whose realm stands there, and asks for a default realm of its own at once'
   cure: 'Remove defaultRealm from the spec of the CephObjectStore, or remove zone, if the store does not take part in multisite.'
   seen: 'CephObjectStore.ceph.rook.io "media" is invalid: spec: Invalid value: "object": defaultRealm must not be true when zone.name is set (multisite configuration)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-failed-create-ceph-zonegroup
   says: 'failed to create ceph "zonegroup"'
   releases: 'rook >=1.13.0, rook <1.13.4'
@@ -103,21 +103,21 @@ messages:
   means: 'the CephObjectRealm of the store {store} does not exist in Kubernetes; mostly it was deleted too early'
   cure: 'Create the CephObjectRealm again with the name that stands in spec.realm of the CephObjectZoneGroup. What exists in Ceph is taken over, and nothing is overwritten. Always delete the store first, and then zone, zone group and realm.'
   seen: 'failed to find realm for object-store "my-store": cephobjectrealms.ceph.rook.io "a" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/objectstore.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-failed-find-zone-group-object-store
   says: 'failed to find zone group for object-store "{store}"'
   lasts: true
   means: 'the CephObjectZoneGroup of the store {store} does not exist in Kubernetes; mostly it was deleted too early'
   cure: 'Create the CephObjectZoneGroup again with the name that stands in spec.zoneGroup of the CephObjectZone. What exists in Ceph is taken over, and nothing is overwritten. Always delete the store first, and then zone, zone group and realm.'
   seen: 'failed to find zone group for object-store "my-store": cephobjectzonegroups.ceph.rook.io "a" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/objectstore.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-failed-find-zone-object-store
   says: 'failed to find zone for object-store "{store}"'
   lasts: true
   means: 'the CephObjectZone of the store {store} does not exist in Kubernetes; mostly it was deleted too early'
   cure: 'Create the CephObjectZone again with the name that stands in spec.zone.name of the CephObjectStore. What exists in Ceph is taken over, and nothing is overwritten. Always delete the store first, and then zone, zone group and realm.'
   seen: 'failed to find zone for object-store "my-store": cephobjectzones.ceph.rook.io "a" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/objectstore.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-failed-get-object-context
   says: 'failed to get object context'
   if: ['Object metadata.deletionTimestamp']
@@ -135,7 +135,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret {secret} --type merge -p ''{"stringData":{"access-key":"<access-key>","secret-key":"<secret-key>"}}''', if: 'with the keys of the system user of the master zone'}
   seen: 'failed to find key "access-key" in secret "realm-a-keys" data. user likely created or modified the secret manually and should add the missing key back into the secret'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/objectstore.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-invalid-cephobjectzone-cr-missing-zonegroup
   says: 'invalid CephObjectZone CR "{zone}": missing zonegroup'
   lasts: true
@@ -144,7 +144,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectzone <zone> --type merge -p ''{"spec":{"zoneGroup":"<group>"}}''', if: 'with the zone group'}
   seen: 'failed to reconcile CephObjectZone "rook-ceph/zone-a". invalid CephObjectZone CR "zone-a": missing zonegroup'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/zone/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/zone/controller.go
 - id: rook-metadata-sync-read-status-2-no-such
   says: 'metadata sync failed to read sync status: (2) No such file or directory'
   lasts: true
@@ -164,7 +164,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --rgw-realm={realm} --rgw-zonegroup=<zone group> --rgw-zone=<zone> --master --default', if: 'only if the zone is to go for good, on the cluster of the new master zone'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm={realm} --rgw-zonegroup=<zone group> --rgw-zone=<zone>', if: 'then, there'}
   seen: 'WARNING: No other zone in realm "realm-a" can commit to the period or pull the realm until you create another object-store in zone "zone-a"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/objectstore.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-realm-pull-failed-reason
   says: 'realm pull failed for reason'
   means: this cluster could not fetch the realm from the other one, because the endpoint or the keys in its Secret are not right
@@ -173,7 +173,7 @@ messages:
   - {reads: 'kubectl -n {operator_ns} exec deploy/rook-ceph-operator -- curl -sS -m 10 <endpoint>', if: 'with spec.pull.endpoint of the CephObjectRealm'}
   - {changes: 'kubectl -n {ns} patch secret <realm>-keys --type merge -p ''{"stringData":{"access-key":"<access-key>","secret-key":"<secret-key>"}}''', if: 'if it answers, with the keys of the master cluster'}
   seen: 'realm pull failed for reason: . request failed: (2202) Unknown error 2202: exit status 154'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-multisite.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-multisite.md
 - id: rook-realm-pull-failed-reason-22-invalid-argument
   says: 'realm pull failed for reason{...}(22) Invalid argument'
   lasts: true
@@ -190,4 +190,4 @@ messages:
   means: 'the CephObjectZone, its zone group or realm was deleted before the object store, so Rook could not clean up in Ceph: pools, zone and realm are still there'
   cure: 'If the data is to stay, leave it so. If nobody needs it any more, remove zone, zone group and realm with radosgw-admin, and then the pools of the zone. Next time delete the CephObjectStore first.'
   seen: 'skipping realm/pool deletion: multisite context not available (zone/zonegroup/realm CRDs may already be deleted)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go

@@ -15,7 +15,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   seen: 'object store pools configuration failed: CR store pools are missing: [my-store.rgw.control my-store.rgw.meta]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/objectstore.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-create-erasure-profile-pool-exit-status-1
   says: 'failed to create erasure code profile for pool "{pool}"{...}exit status 1'
   unless: 'exit status 1{more}'
@@ -37,7 +37,7 @@ messages:
   run:
   - {changes: 'kubectl -n {object_ns} edit {object_kind} {object}', if: 'if a name is wrong'}
   seen: 'failed to get filesystem "projects": exit status 2'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph.in
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph.in
 - id: rook-exit-status-22
   says: 'exit status 22'
   in: ['rook-ceph-operator', 'cephcluster', 'cephblockpool', 'cephfilesystem', 'cephobjectstore']
@@ -48,13 +48,13 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph log last 50 debug audit'}
   - {changes: 'kubectl -n {object_ns} edit {object_kind} {object}', if: 'if it began with a change'}
   seen: 'failed to set pool property "compression_mode" on pool "fast": exit status 22'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph.in
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph.in
 - id: rook-found-but-skipping-reconcile-ceph-health
   says: 'found but skipping reconcile since ceph health is'
   means: Ceph reports HEALTH_ERR, and until that is over Rook changes no pools, filesystems, object stores or clients
   cure: Repair the codes with severity HEALTH_ERR that the line names; all waiting objects are then handled by themselves. A single entry "error" means that the operator does not reach the mons.
   seen: '"ceph-block-pool-controller": CephCluster "rook-ceph" found but skipping reconcile since ceph health is …'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/controller_utils.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-get-config-setting-rgw-rados-pool-pg
   says: 'failed to get config setting "rgw_rados_pool_pg_num_min"'
   releases: 'rook <1.10.7, ceph >=17.2.2'
@@ -85,7 +85,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   seen: 'invalidObjStorePoolConfig: invalid placement fast: invalid placement StorageClass "COLD": name must be unique'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/shared_pools.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/shared_pools.go
 - id: rook-invalid-placement-storageclass-name-reserved
   says: 'invalid placement StorageClass "{class}": "{name}" name is reserved'
   lasts: true
@@ -94,7 +94,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   seen: 'invalidObjStorePoolConfig: invalid placement fast: invalid placement StorageClass "STANDARD": "STANDARD" name is reserved'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/shared_pools.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/shared_pools.go
 - id: rook-invalidobjstorepoolconfig-invalid-placement-names
   says: 'invalidObjStorePoolConfig: invalid placement {name}: placement names must be unique'
   lasts: true
@@ -104,7 +104,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   seen: 'invalidObjStorePoolConfig: invalid placement default-placement: placement names must be unique'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/shared_pools.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/shared_pools.go
 - id: rook-invalidobjstorepoolconfig-only-one-placement-can-set
   says: 'invalidObjStorePoolConfig: only one placement can be set as default'
   lasts: true
@@ -114,7 +114,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   seen: 'invalidObjStorePoolConfig: only one placement can be set as default'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/shared_pools.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/shared_pools.go
 - id: rook-invalidobjstorepoolconfig-placement-name-must-marked
   says: 'invalidObjStorePoolConfig: placement with name {name} must be marked as default'
   lasts: true
@@ -124,7 +124,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   seen: 'invalidObjStorePoolConfig: placement with name default must be marked as default'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/shared_pools.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/shared_pools.go
 - id: rook-metadata-pool-does-not-exist
   says:
   - 'metadata pool does not exist: "{pool}"'
@@ -149,7 +149,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   seen: 'invalidObjStorePoolConfig: object store dataPool and sharedPools.dataPool=rgw-data are mutually exclusive. Only one of them can be set'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/objectstore.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-non-cephfs-application-enabled
   says: 'has a non-CephFS application enabled'
   lasts: true
@@ -159,14 +159,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'to give its pools other names'}
   seen: 'Error EINVAL: pool ''myfs-data0'' (id ''5'') has a non-CephFS application enabled.'
-  source: https://github.com/ceph/ceph/blob/main/src/mon/FSCommands.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: rook-object-store-shared-pool-immutable
   says: 'object store shared {kind} pool is immutable'
   lasts: true
   means: 'spec.sharedPools of a CephObjectStore was changed, and the {kind} pool of a store is fixed once it exists'
   cure: 'Put the former name back into the manifest, the chart values or the GitOps source. For another pool add a placement to spec.sharedPools.poolPlacements, or make a new store and copy the buckets.'
   seen: 'CephObjectStore.ceph.rook.io "media" is invalid: spec.sharedPools.dataPoolName: Invalid value: "string": object store shared data pool is immutable'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-object-store-shared-pools-can-only-specified
   says: 'object store shared pools can only be specified if the metadata and data pools are not specified'
   releases: 'rook >=1.14, rook <1.15'
@@ -205,7 +205,7 @@ messages:
   cure: 'Bring all placement groups of the pools *.rgw.* and .rgw.root to active; the gateway then starts by itself. If they are active, the last lines of its log say what it waits for.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'Startup probe failed: RGW health check failed with error code: 7. the RGW likely cannot be reached by clients'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw-probe.sh
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw-probe.sh
 - id: rook-sharedpool-do-not-exist
   says:
   - 'sharedPool do not exist: {...}'
@@ -219,7 +219,7 @@ messages:
   seen:
   - 'object store cannot be configured until shared pools exist: sharedPool do not exist: pool rgw-data for placement fast'
   - 'object store cannot be configured until shared pools exist: sharedPool do not exist: rgw-meta'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/objectstore.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-sharedpool-does-not-exist-pool-placement
   says: 'sharedPool does not exist: pool {pool} for placement {placement}'
   means: 'the object store shall keep the index of a placement in the pool {pool}, which Ceph does not have'
@@ -228,14 +228,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if the name is wrong'}
   seen: 'failed to configure object store: sharedPool does not exist: pool fast-meta for placement fast'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/objectstore.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-spec-name-unsupported-value-supported-values-rgw
   says: 'spec.name: Unsupported value: "{name}": supported values: ".rgw.root"'
   lasts: true
   means: 'spec.name of the CephBlockPool is {name}, but this field is only for the pools that Ceph makes itself'
   cure: 'Remove spec.name, and give the pool its name in metadata.name.'
   seen: 'CephBlockPool.ceph.rook.io "replicapool" is invalid: spec.name: Unsupported value: "replicapool": supported values: ".rgw.root", ".nfs", ".mgr", ".nvmeof"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-waiting-process-radosgw-admin-return
   says:
   - 'waiting for process radosgw-admin to return'
@@ -252,7 +252,7 @@ messages:
   - 'failed to commit config changes after creating multisite config for CephObjectStore "rook-ceph/my-store": failed to commit RGW configuration period changes%!(EXTRA []string=[]): signal: interrupt'
   - 'failed to create or retrieve rgw admin ops user: failed to create object user "rgw-admin-ops-user". error code 1 for object store "my-store": failed to create s3 user. : signal: interrupt'
   source:
-  - 'https://github.com/rook/rook/blob/release-1.20/pkg/util/exec/exec.go'
+  - 'https://github.com/rook/rook/blob/v1.20.6/pkg/util/exec/exec.go'
   - 'https://github.com/rook/rook/issues/10268'
   - https://github.com/rook/rook/issues/12024
   - https://github.com/rook/rook/issues/14860
@@ -262,7 +262,7 @@ messages:
   means: 'this release of Ceph has a pool {field} in its zones that this release of Rook does not know, so Rook does not lay it into the shared pools'
   cure: 'The object store works. Upgrade Rook to a release that supports this Ceph release; it then moves the entry. Do not delete the pool.'
   seen: 'zone config "my-store" contains unknown pool "restore_pool"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/objectstore.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-zone-pool-field-being-remapped-still-contains
   says: 'zone pool field "{field}" is being remapped from "{pool}" which still contains data'
   releases: 'rook >=1.19.3'

@@ -4,7 +4,7 @@ messages:
   means: the object store that is being deleted is the master zone, and other zones still copy from it
   cure: Make another zone the master after it has all data, or delete the other zones first; the deletion then goes on.
   seen: 'all peer zones must be deleted, or a peer zone must be manually set as the master zone after that peer has all necessary data synched to it'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/dependents.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/dependents.go
 - id: rook-cannot-find-keystone-secret
   says: 'Cannot find keystone secret'
   lasts: true
@@ -14,7 +14,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-env-file=<file>', if: 'with the OS_ variables of the service user in a file'}
   seen: 'failed to create object store deployments: Cannot find keystone secret'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/config.go
 - id: rook-cephobjectstore-ingress-yaml-error-converting-json
   says: 'cephobjectstore-ingress.yaml: error converting YAML to JSON'
   releases: 'rook <1.17.3'
@@ -83,7 +83,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"hosting":{"advertiseEndpoint":{"dnsName":"<host>"}}}}''', if: 'with a plain host name'}
   seen: 'invalid object store "media" arguments: hosting.advertiseEndpoint.dnsName "https://s3.example.com" must be a valid DNS-1123 subdomain: [a lowercase RFC 1123 subdomain must consist of lower case]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/object.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/object.go
 - id: rook-hosting-advertiseendpoint-port-must-between-1-65535
   says: 'hosting.advertiseEndpoint.port {port} must be between 1 and 65535'
   lasts: true
@@ -94,7 +94,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"hosting":{"advertiseEndpoint":{"port":443,"useTls":true}}}}''', if: 'if clients come with TLS on 443'}
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"hosting":{"advertiseEndpoint":{"port":80,"useTls":false}}}}''', if: 'if they come without on 80'}
   seen: 'hosting.advertiseEndpoint.port 0 must be between 1 and 65535'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/object.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/object.go
 - id: rook-hosting-dnsnames-not-valid-dns-1123-subdomain
   says: 'hosting.dnsNames is not a valid DNS-1123 subdomain'
   lasts: true
@@ -104,7 +104,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   seen: 'one or more hosting.dnsNames is not a valid DNS-1123 subdomain: [a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/object.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/object.go
 - id: rook-hostname-parsed-endpoint-not-valid-dns-1123
   says: 'hostname "{host}" parsed from endpoint "{endpoint}" is not a valid DNS-1123 subdomain'
   lasts: true
@@ -116,7 +116,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   seen: 'hostname "s3_internal.example.com" parsed from endpoint "s3_internal.example.com:443" is not a valid DNS-1123 subdomain: [a lowercase RFC 1123 subdomain]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-http-443
   says: 'http://{host}:443/'
   lasts: true
@@ -137,7 +137,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch secret <secret> --type merge -p ''{"stringData":{"OS_{key}":"<value>"}}''', if: 'with the name of that Secret and the value'}
   seen: 'failed to create object store "media": Missing or empty OS_PROJECT_NAME'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/config.go
 - id: rook-no-pods-found-selector-rook-ceph-mgr
   says: 'no pods found with selector "rook-ceph-mgr"'
   if: ['CephCluster spec.network.provider = multus']
@@ -145,7 +145,7 @@ messages:
   cure: Get a pod rook-ceph-mgr to run. If its Deployment makes none, lift the quota, policy or webhook that its events name. If the pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if it gets no interface, correct the NetworkAttachmentDefinition. Everything else then goes on by itself.
   look: ['Pods {ns} app=rook-ceph-mgr']
   seen: 'failed to create object pools: failed to run radosgw-admin: no pods found with selector "rook-ceph-mgr"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/util/exec/exec_pod.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/util/exec/exec_pod.go
 - id: rook-no-tls-certificates-found
   says: 'no TLS certificates found'
   in: [rook-ceph-operator, cephobjectstore]
@@ -156,13 +156,13 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<secret>"}}}''', if: 'with a Secret that holds the certificate'}
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"securePort":null}}}''', if: 'instead, if port is set and may answer without TLS'}
   seen: 'failed to start rgw pods: failed to create rgw deployment: no TLS certificates found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-object-store-name-cannot-longer-than-38
   says: 'object store name cannot be longer than 38 characters'
   means: the name of the CephObjectStore is too long for the objects that Rook derives from it
   cure: Make the CephObjectStore under a name of at most 38 characters; with the chart rook-ceph-cluster set cephObjectStores[].name.
   seen: 'invalid object store "a-very-long-name-of-an-object-store-in-test" arguments: object store name cannot be longer than 38 characters'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/object.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/object.go
 - id: rook-parsed-endpoint-invalid-colon-placement
   says: 'parsed from endpoint "{endpoint}" has invalid colon (:) placement'
   lasts: true
@@ -172,7 +172,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if the address stands in the CephObjectStore'}
   - {changes: 'kubectl -n {ns} edit cephobjectzone <zone>', if: 'if it stands in its zone'}
   seen: 'host "http:" parsed from endpoint "https://http://s3.example.com" has invalid colon (:) placement'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-radosgw-admin-failed-code-1-signal-interrupt
   says: 'radosgw-admin {...}failed with code -1: signal: interrupt'
   means: 'radosgw-admin took longer than the operator waits for it, which is 15 seconds if nothing else is set'
@@ -214,4 +214,4 @@ messages:
   means: 'an OSD is full, so the settings of the object store cannot be written, and the command hangs'
   cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then goes on by itself.'
   seen: 'exec timeout waiting for process radosgw-admin to return. Sending interrupt signal to the process'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/util/exec/exec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/util/exec/exec.go

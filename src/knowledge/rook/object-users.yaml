@@ -7,7 +7,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin key create --uid=rgw-admin-ops-user --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} --key-type=s3 --gen-access-key --gen-secret > /dev/null'}
   seen: 'failed to create object user "rgw-admin-ops-user". error code 2 for object store "my-store": AccessKey and SecretKey are missing'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user.go
 - id: rook-account-id-name-already-exists-rgw
   says: 'an account with this ID or name already exists in RGW'
   lasts: true
@@ -16,7 +16,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin account list --rgw-realm={store}'}
   seen: 'failed to create account with ID "RGW12345678901234567" and name "team-a": an account with this ID or name already exists in RGW; ensure no conflicting account exists'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/account/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/account/controller.go
 - id: rook-account-id-name-already-exists-rgw-before-1-20-3
   says: 'an account with this ID or name already exists in RGW'
   releases: 'rook >=1.20.0, rook <1.20.3'
@@ -33,7 +33,7 @@ messages:
   means: the object store already has an account with this ID, which someone else made
   cure: 'Choose another accountID in the spec of the CephObjectStoreAccount, or leave it out so that Rook makes one. Do not delete the account that exists: its users and buckets belong to it.'
   seen: account ID "RGW12345678901234567" already exists in RGW but is not managed by this CR; refusing to adopt a foreign account
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/account/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/account/controller.go
 - id: rook-cephobjectstoreuser-does-not-match-store-referenced
   says: 'on CephObjectStoreUser does not match store "{store}" on referenced CephObjectStoreAccount "{account}"'
   lasts: true
@@ -42,7 +42,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch cephobjectstoreuser <user> --type merge -p ''{"spec":{"store":"{store}"}}''', if: 'with the name of the user'}
   seen: 'store "store-b" on CephObjectStoreUser does not match store "store-a" on referenced CephObjectStoreAccount "team-a"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-could-not-find-cephobjectstore-referenced
   says: 'could not find CephObjectStore "{store}" referenced by CephObjectStoreUser'
   means: spec.store of the CephObjectStoreUser names {store}, and no such CephObjectStore exists in that namespace
@@ -50,7 +50,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit cephobjectstoreuser <user>', if: 'to correct spec.store or spec.clusterNamespace'}
   seen: 'could not find CephObjectStore "my-store" referenced by CephObjectStoreUser "app/my-user"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-displayname-not-iam-compatible
   says: 'displayName "{...}" is not IAM-compatible'
   means: the CephObjectStoreUser belongs to an account, and its display name has characters that accounts forbid
@@ -58,7 +58,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch cephobjectstoreuser <user> --type merge -p ''{"spec":{"displayName":"<name>"}}''', if: 'with a name without spaces'}
   seen: 'displayName "my user" is not IAM-compatible (must match [\w+=,.@-]+) when accountRef is set'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-does-not-allow-creating-users-namespace
   says: 'does not allow creating users namespace "{namespace}"'
   means: the CephObjectStoreUser lives in {namespace}, which spec.allowUsersInNamespaces of its store does not list
@@ -67,7 +67,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if that namespace may make users'}
   seen: 'object store "my-store" does not allow creating users namespace "app", the namespace must first be added to allowUsersInNamespaces'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-failed-create-key-user-keyexists
   says: 'failed to create key "{key}" for user "{user}"{...}KeyExists'
   overrides: [ceph-key-exists-tx]
@@ -77,7 +77,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> patch secret <secret> --type merge -p ''{"stringData":{"<entry>":"<access-key>"}}''', if: 'with another access key, in the Secret that spec.keys names'}
   seen: 'failed to reconcile keys for user "app": failed to create key "APPKEY1" for user "app": KeyExists tx0000 my-store'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Object-Storage-RGW/object-storage.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Object-Storage-RGW/object-storage.md
 - id: rook-failed-generate-userkeyspec
   says: 'failed to generate UserKeySpec for "{user}"'
   lasts: true
@@ -97,7 +97,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit cephobjectstoreuser <user>', if: 'to take the newest ones out of spec.capabilities'}
   seen: 'failed to create/update object store user "app": failed to update ceph object user "app" capabilities: InvalidCapability tx00000a1b2 my-store'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-generate-userkeyspec-get-secret-value
   says: 'failed to generate UserKeySpec for "{user}": failed to get secret value: failed to get secret "{secret}"'
   releases: 'rook >=1.17.0, rook <1.17.6'
@@ -117,7 +117,7 @@ messages:
   run:
   - {changes: 'kubectl -n <namespace> edit cephobjectstoreuser <user>', if: 'to correct spec.opMask'}
   seen: 'invalid op-mask specified for user "apps/reader"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-no-keys-set-user
   says: 'no keys set for user "{user}"'
   lasts: true
@@ -126,33 +126,33 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin key create --uid={user} --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} --key-type=s3 --gen-access-key --gen-secret > /dev/null'}
   seen: 'failed to create/update object store user "app": no keys set for user "app"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-referenced-cephobjectstoreaccount-no-account-id-yet
   says: 'referenced CephObjectStoreAccount "{account}" has no account ID yet'
   releases: 'rook >=1.20'
   means: 'the account {account} is still being made, and the user has to wait for it'
   cure: 'Wait a minute. If it stays, the events of the CephObjectStoreAccount {account} tell why the object store does not make it.'
   seen: 'referenced CephObjectStoreAccount "team-a" has no account ID yet'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-referenced-cephobjectstoreaccount-not-found
   says: 'referenced CephObjectStoreAccount "{account}" not found'
   means: spec.accountRef of the CephObjectStoreUser names {account}, which does not exist
   cure: Make the CephObjectStoreAccount {account}; the user then follows by itself. accountRef cannot be changed later, so for another account recreate the user.
   seen: 'referenced CephObjectStoreAccount "team-a" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-referenced-cephobjectstoreaccount-not-ready
   says: 'referenced CephObjectStoreAccount "{account}" is not ready'
   means: 'the user belongs to the account {account}, which the object store has not made yet'
   cure: 'See why the CephObjectStoreAccount is not Ready; its events name the cause. The user follows within seconds.'
   seen: 'referenced CephObjectStoreAccount "team-a" is not ready'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-spec-capabilities-unsupported-value
   says: 'spec.capabilities.{kind}: Unsupported value'
   lasts: true
   means: 'the permissions of the CephObjectStoreUser are not written as Rook expects them'
   cure: 'Write each entry under spec.capabilities as "read", "write", "read, write" with a blank after the comma, or "*".'
   seen: 'The CephObjectStoreUser "app" is invalid: spec.capabilities.buckets: Unsupported value: "read,write": supported values: "*", "read", "write", "read, write"'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Object-Storage/ceph-object-store-user-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Object-Storage/ceph-object-store-user-crd.md
 - id: rook-user-reconcile-object-store-generate-ceph-secret
   says: 'user.(*ReconcileObjectStoreUser).generateCephUserSecret'
   means: 'the user has no key in the object store any more, and this release of Rook crashes over that and does not try again'

@@ -6,7 +6,7 @@ objects:
   cure: 'Restart the operator; it makes the Secret again once the mons have quorum.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/config/store.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/config/store.go
 - id: rook-object-secret-rook-ceph-mons-keyring
   object: Secret rook-ceph-mons-keyring
   made_by: 'the Rook operator, from the Secret rook-ceph-mon'
@@ -14,7 +14,7 @@ objects:
   cure: 'Restart the operator; it makes the Secret again from rook-ceph-mon, which must exist.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-object-secret-rook-ceph-admin-keyring
   object: Secret rook-ceph-admin-keyring
   made_by: 'the Rook operator, from the Secret rook-ceph-mon'
@@ -22,7 +22,7 @@ objects:
   cure: 'Restart the operator; it makes the Secret again from rook-ceph-mon, which must exist.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/config/keyring/admin.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/config/keyring/admin.go
 - id: rook-object-secret-rook-ceph-mgr-keyring
   object: 'Secret rook-ceph-mgr-*-keyring'
   made_by: 'the Rook operator, before it makes the mgr'
@@ -30,7 +30,7 @@ objects:
   cure: 'Restart the operator; it asks the mons for the key again.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mgr/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/config.go
 - id: rook-object-secret-rook-ceph-mds-keyring
   object: 'Secret rook-ceph-mds-*-keyring'
   made_by: 'the Rook operator, for each CephFilesystem'
@@ -38,7 +38,7 @@ objects:
   cure: 'Restart the operator; it makes the Secret again as soon as Ceph is not in HEALTH_ERR.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/file/mds/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/mds/config.go
 - id: rook-object-secret-rook-ceph-rgw-keyring
   object: 'Secret rook-ceph-rgw-*-keyring'
   made_by: 'the Rook operator, for each CephObjectStore'
@@ -46,19 +46,19 @@ objects:
   cure: 'Restart the operator; it makes the Secret again as soon as Ceph is not in HEALTH_ERR.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/config.go
 - id: rook-object-secret-rook-ceph-crash-collector-keyring
   object: Secret rook-ceph-crash-collector-keyring
   made_by: 'the Rook operator, once the mons have quorum'
   needed_by: 'the crash collector pods'
   cure: 'Nothing by hand: it comes with the first quorum. If it stays away, bring the mons to quorum: give Pending ones a node each, and open ports 3300 and 6789 between the nodes.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/nodedaemon/crash.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/nodedaemon/crash.go
 - id: rook-object-secret-rook-ceph-exporter-keyring
   object: Secret rook-ceph-exporter-keyring
   made_by: 'the Rook operator, once the mons have quorum'
   needed_by: 'the pods rook-ceph-exporter'
   cure: 'Nothing by hand: it comes with the first quorum. If it stays away, bring the mons to quorum: give Pending ones a node each, and open ports 3300 and 6789 between the nodes.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/nodedaemon/exporter.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/nodedaemon/exporter.go
 - id: rook-object-secret-rook-csi-rbd
   object: 'Secret rook-csi-rbd-*'
   made_by: 'the Rook operator once the mons have quorum, unless spec.csi.skipUserCreation is true; for an external cluster import-external-cluster.sh'
@@ -66,7 +66,7 @@ objects:
   cure: 'Local cluster: restart the operator and see that the mons have quorum. External cluster: run import-external-cluster.sh again. The names in the StorageClass must match, also the namespace.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external'}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/csi/secrets.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/secrets.go
 - id: rook-object-secret-rook-csi-cephfs
   object: 'Secret rook-csi-cephfs-*'
   made_by: 'the Rook operator once the mons have quorum, unless spec.csi.skipUserCreation is true; for an external cluster import-external-cluster.sh'
@@ -74,7 +74,7 @@ objects:
   cure: 'Local cluster: restart the operator and see that the mons have quorum. External cluster: run import-external-cluster.sh again. The names in the StorageClass must match, also the namespace.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external'}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/csi/secrets.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/secrets.go
 - id: rook-object-configmap-rook-config-override
   object: ConfigMap rook-config-override
   made_by: 'the Rook operator, empty, for settings of the administrator'
@@ -82,13 +82,13 @@ objects:
   cure: 'Restart the operator; it makes an empty one. Put own settings back under the key config, with a line break at the end, and restart the daemons.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/utils.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/utils.go
 - id: rook-object-configmap-rook-ceph-pdbstatemap
   object: ConfigMap rook-ceph-pdbstatemap
   made_by: 'the Rook operator'
   needed_by: 'the operator itself, to remember which failure domain is being drained'
   cure: 'Nothing by hand; the operator makes it again.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/disruption/clusterdisruption/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-object-secret-rook-ceph-dashboard-password
   object: Secret rook-ceph-dashboard-password
   made_by: 'the Rook operator, when spec.dashboard.enabled is true'
@@ -96,7 +96,7 @@ objects:
   cure: 'Restart the operator; it makes a new password and sets it in Ceph.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mgr/dashboard.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/dashboard.go
 - id: rook-object-secret-rgw-admin-ops-user
   object: Secret rgw-admin-ops-user
   made_by: 'import-external-cluster.sh, if an RGW endpoint was given on the Ceph side'
@@ -104,13 +104,13 @@ objects:
   cure: 'Run create-external-cluster-resources.py again with --rgw-endpoint on the Ceph side, then import-external-cluster.sh with its output.'
   run:
   - {changes: 'python3 create-external-cluster-resources.py <former flags> --rgw-endpoint <address>:<port> --format bash', on: 'external-ceph', if: 'with the flags of the first time'}
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/import-external-cluster.sh
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/import-external-cluster.sh
 - id: rook-object-secret-rook-ceph-object-user
   object: 'Secret rook-ceph-object-user-*'
   made_by: 'the Rook operator, for each CephObjectStoreUser'
   needed_by: 'applications that use the object store'
   cure: 'Bring the CephObjectStoreUser to the phase Ready: correct its spec.store, or get the gateways of that object store to run; its status names any other reason. The Secret then comes in its namespace.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/user/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-object-service-rook-ceph-mon
   object: 'Service rook-ceph-mon-*'
   made_by: 'the Rook operator, one per mon, unless the mons use the host network'
@@ -118,7 +118,7 @@ objects:
   cure: 'Do not make it by hand with a new address. Restart the operator; if the address changed, the mon is lost for the others, and Rook must replace it while the rest has quorum.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/service.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/service.go
 - id: rook-object-service-rook-ceph-mgr-dashboard
   object: Service rook-ceph-mgr-dashboard
   made_by: 'the Rook operator, when spec.dashboard.enabled is true'
@@ -126,13 +126,13 @@ objects:
   cure: 'Set spec.dashboard.enabled of the CephCluster to true; the Service follows by itself.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dashboard":{"enabled":true}}}'''}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mgr/dashboard.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/dashboard.go
 - id: rook-object-service-rook-ceph-rgw
   object: 'Service rook-ceph-rgw-*'
   made_by: 'the Rook operator, for each CephObjectStore'
   needed_by: 'applications and the operator itself, to reach the object store'
   cure: Bring the mons to quorum and the OSDs up, and correct any field that the status of the CephObjectStore names. The Service comes as soon as Ceph is healthy enough for the operator to work on it.
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/rgw.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go
 - id: rook-object-serviceaccount-rook-ceph-system
   object: ServiceAccount rook-ceph-system
   made_by: 'common.yaml or the Rook charts'
@@ -140,7 +140,7 @@ objects:
   cure: 'Apply common.yaml of the Rook release that runs, with the namespaces of this cluster put in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear by themselves.'
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/common.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-rook-ceph-osd
   object: ServiceAccount rook-ceph-osd
   made_by: 'common.yaml or the Rook charts'
@@ -148,7 +148,7 @@ objects:
   cure: 'Apply common.yaml of the Rook release that runs, with the namespaces of this cluster put in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear by themselves.'
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/common.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-rook-ceph-mgr
   object: ServiceAccount rook-ceph-mgr
   made_by: 'common.yaml or the Rook charts'
@@ -156,7 +156,7 @@ objects:
   cure: 'Apply common.yaml of the Rook release that runs, with the namespaces of this cluster put in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear by themselves.'
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/common.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-rook-ceph-cmd-reporter
   object: ServiceAccount rook-ceph-cmd-reporter
   made_by: 'common.yaml or the Rook charts'
@@ -164,7 +164,7 @@ objects:
   cure: 'Apply common.yaml of the Rook release that runs, with the namespaces of this cluster put in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear by themselves.'
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/common.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-rook-ceph-default
   object: ServiceAccount rook-ceph-default
   made_by: 'common.yaml or the Rook charts'
@@ -172,7 +172,7 @@ objects:
   cure: 'Apply common.yaml of the Rook release that runs, with the namespaces of this cluster put in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear by themselves.'
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/common.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-rook-ceph-rgw
   object: ServiceAccount rook-ceph-rgw
   made_by: 'common.yaml or the Rook charts'
@@ -180,7 +180,7 @@ objects:
   cure: 'Apply common.yaml of the Rook release that runs, with the namespaces of this cluster put in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear by themselves.'
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/common.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-rook-ceph-purge-osd
   object: ServiceAccount rook-ceph-purge-osd
   made_by: 'common.yaml or the Rook charts'
@@ -188,7 +188,7 @@ objects:
   cure: 'Apply common.yaml of the Rook release that runs, with the namespaces of this cluster put in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear by themselves.'
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/common.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-objectstorage-provisioner
   object: ServiceAccount objectstorage-provisioner
   made_by: 'common.yaml or the chart rook-ceph'
@@ -196,7 +196,7 @@ objects:
   cure: 'Apply common.yaml of the Rook release that runs, or upgrade the chart rook-ceph.'
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/common.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-rook-csi-sa
   object: 'ServiceAccount rook-csi-*-sa'
   made_by: 'common.yaml or the chart rook-ceph, in Rook releases before 1.20'
@@ -204,7 +204,7 @@ objects:
   cure: 'Apply common.yaml of the Rook release that runs, or upgrade the chart rook-ceph.'
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
-  source: https://github.com/rook/rook/blob/release-1.19/deploy/examples/common.yaml
+  source: https://github.com/rook/rook/blob/v1.19.10/deploy/examples/common.yaml
 - id: rook-object-customresourcedefinition-ceph-rook-io
   object: 'CustomResourceDefinition *.ceph.rook.io'
   made_by: 'crds.yaml, or the chart rook-ceph with crds.enabled'
@@ -212,7 +212,7 @@ objects:
   cure: 'Apply crds.yaml of the Rook release that runs. If CRDs were deleted together with their objects, first read "Restoring CRDs After Deletion" in the disaster recovery guide.'
   run:
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'if the CRDs were never there, or as a step of "Restoring CRDs After Deletion"'}
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/crds.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/crds.yaml
 - id: rook-object-customresourcedefinition-csi-ceph-io
   object: 'CustomResourceDefinition *.csi.ceph.io'
   made_by: 'csi-operator.yaml, or the chart rook-ceph with its subchart'
@@ -221,7 +221,7 @@ objects:
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -', if: 'without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the CRDs are there'}
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/csi-operator.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
 - id: rook-object-customresourcedefinition-objectbucket-io
   object: 'CustomResourceDefinition *.objectbucket.io'
   made_by: 'crds.yaml, or the chart rook-ceph'
@@ -230,7 +230,7 @@ objects:
   run:
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/crds.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/crds.yaml
 - id: rook-object-customresourcedefinition-servicemonitors-monitoring-coreos-com
   object: CustomResourceDefinition servicemonitors.monitoring.coreos.com
   made_by: 'the Prometheus operator'
@@ -239,7 +239,7 @@ objects:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"enabled":false}}}''', if: 'if the Prometheus operator is not to be installed'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after either'}
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Monitoring/ceph-monitoring.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Monitoring/ceph-monitoring.md
 - id: rook-object-clusterrole-rook-ceph
   object: 'ClusterRole rook-ceph-*'
   made_by: 'common.yaml or the Rook charts'
@@ -247,19 +247,19 @@ objects:
   cure: 'Apply common.yaml of the Rook release that runs, or upgrade the charts.'
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/common.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-storageclass-ceph-bucket
   object: StorageClass ceph-bucket
   made_by: 'the chart rook-ceph-cluster'
   needed_by: 'claims that ask for this class'
   cure: 'Set storageClass.enabled to true below cephObjectStores in the values of the chart rook-ceph-cluster. Clusters made from the example manifests call this class rook-ceph-bucket; a claim must use the name that exists.'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/charts/rook-ceph-cluster/values.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/charts/rook-ceph-cluster/values.yaml
 - id: rook-object-secret-rook-ceph-osd-encryption-key
   object: 'Secret rook-ceph-osd-encryption-key-*'
   made_by: 'the Rook operator, when it makes an encrypted OSD on a PVC'
   needed_by: 'the OSD, whose disk cannot be read without it'
   cure: 'Put the Secret back from a backup, with its key dmcrypt-key. Nothing else opens the disk: without a backup the data of this OSD are lost, so see first that they have full copies on other OSDs. Do not delete the PVC or the OSD before that.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/kms/k8s.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/k8s.go
 - id: rook-object-configmap-rook-ceph-rgw-mime-types
   object: 'ConfigMap rook-ceph-rgw-*-mime-types'
   made_by: 'the Rook operator, for each CephObjectStore'
@@ -267,7 +267,7 @@ objects:
   cure: 'Restart the operator; it makes the ConfigMap again for each CephObjectStore.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/object/mime.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/mime.go
 - id: rook-object-secret-rook-ceph-client
   object: 'Secret rook-ceph-client-*'
   made_by: 'the Rook operator, for each CephClient'
@@ -275,7 +275,7 @@ objects:
   cure: 'Restart the operator; it writes the key of the CephClient into the Secret again. If no CephClient of that name exists, make it first.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/client/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/client/controller.go
 - id: rook-object-secret-pool-peer-token
   object: 'Secret pool-peer-token-*'
   made_by: 'the Rook operator, for each CephBlockPool with mirroring'
@@ -283,4 +283,4 @@ objects:
   cure: 'Set spec.mirroring.enabled of the CephBlockPool to true, with a mode; the operator then makes the Secret. On the other cluster make a Secret with its token and pool and name it in spec.mirroring.peers.'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}''', if: 'if the pool shall mirror single images'}
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/mirror_peer.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/mirror_peer.go

@@ -9,7 +9,7 @@ messages:
   run:
   - {changes: 'kubectl taint node {node} node.kubernetes.io/out-of-service-', if: 'only when the node has been switched off and on again completely'}
   seen: 'W | ceph-cluster-controller: Blocking node IP [10.0.0.12/32]'
-  source: https://github.com/rook/rook/blob/release-1.18/pkg/operator/ceph/cluster/watcher.go
+  source: https://github.com/rook/rook/blob/v1.18.11/pkg/operator/ceph/cluster/watcher.go
 - id: rook-body-must-type-string
   says: 'in body must be of type string: "{type}"'
   unless: 'of type string: "null"'
@@ -17,7 +17,7 @@ messages:
   means: 'a value that must be text stands there without quotes, so YAML reads it as {type}'
   cure: 'Put the value into quotes, as "2" or "true". All values under storage.config, storage.nodes[].config, devices[].config and cephConfig must be quoted.'
   seen: 'The CephCluster "rook-ceph" is invalid: spec.storage.config.osdsPerDevice: Invalid value: "integer": spec.storage.config.osdsPerDevice in body must be of type string: "integer"'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: rook-calling-webhook-wh-rook-ceph-admission-controller
   says: 'failed calling webhook "{kind}-wh-rook-ceph-admission-controller'
   releases: 'rook >=1.13'
@@ -35,7 +35,7 @@ messages:
   means: 'the Deployment of the operator lacks the variables POD_NAME and POD_NAMESPACE, mostly as its manifest is older or was written by hand'
   cure: 'Apply operator.yaml of the Rook release that runs, or install the chart rook-ceph; both set POD_NAME and POD_NAMESPACE from metadata.name and metadata.namespace.'
   seen: 'failed to run operator: cannot detect the pod name. Please provide it using the downward API in the manifest file'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/pod.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/pod.go
 - id: rook-cannot-expand-pvc-storage-class-does-not-allow
   says: 'cannot expand PVC "{pvc}". storage class "{class}" does not allow expansion'
   means: the storage of a device set was raised, but the StorageClass {class} forbids larger volumes
@@ -45,7 +45,7 @@ messages:
   - {changes: 'kubectl patch storageclass {class} --type merge -p ''{"allowVolumeExpansion":true}''', if: 'if its driver can expand volumes'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'otherwise, to put the old size back'}
   seen: 'cannot expand PVC "set1-data-0abcde". storage class "local-block" does not allow expansion'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/pvc.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/pvc.go
 - id: rook-cannot-unmarshal-affinity
   says: 'cannot unmarshal affinity:'
   lasts: true
@@ -54,7 +54,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   seen: 'failed to parse DISCOVER_AGENT_NODE_AFFINITY. cannot unmarshal affinity: json: cannot unmarshal string into Go value of type v1.NodeAffinity'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/node.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-ceph-allow-loop-devices-set-invalid
   says: 'ROOK_CEPH_ALLOW_LOOP_DEVICES is set to an invalid value'
   lasts: true
@@ -65,7 +65,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_ALLOW_LOOP_DEVICES":"true"}}''', if: 'for a test cluster on loop devices'}
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_ALLOW_LOOP_DEVICES":"false"}}''', if: 'otherwise'}
   seen: 'ROOK_CEPH_ALLOW_LOOP_DEVICES is set to an invalid value yes, set the default value false'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/controller_utils.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-ceph-commands-timeout-but-should-1
   says: 'ROOK_CEPH_COMMANDS_TIMEOUT is "{value}" but it should be >= 1'
   weak: true
@@ -75,7 +75,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS":"<seconds>"}}''', if: 'with digits only, such as 60'}
   seen: 'ROOK_CEPH_COMMANDS_TIMEOUT is "60s" but it should be >= 1, set the default value 15'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/controller_utils.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-ceph-tools-invalid-image-required-value
   says: '"rook-ceph-tools" is invalid{...}image: Required value'
   releases: 'rook =1.18.3'
@@ -101,7 +101,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephclient {client}'}
   seen: 'failed to create or update client "app": client "app" exists, failed to update client caps: failed to update caps for "client.app": exit status 22'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/client/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/client/controller.go
 - id: rook-config-data-must-end-trailing-newline
   says: 'config data must end with a trailing newline'
   releases: 'rook >=1.20.2'
@@ -110,7 +110,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   seen: 'invalid configmap "rook-config-override": config data must end with a trailing newline'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/utils.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/utils.go
 - id: rook-copy-connection-config-etc-ceph-write
   says: 'failed to copy connection config to /etc/ceph. failed to write'
   releases: 'rook <1.10.8'
@@ -153,7 +153,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS":"60"}}''', if: 'if Ceph is well and only slow'}
   - {reads: 'systemctl show containerd -p LimitNOFILE', on: 'that node', if: 'on a node with full CPUs'}
   seen: 'exec timeout waiting for process radosgw-admin to return. Sending interrupt signal to the process'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/util/exec/exec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/util/exec/exec.go
 - id: rook-exec-timeout-waiting-process-rook-ceph-commands
   says: 'exec timeout waiting for process {command}'
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS < 15', 'Ceph no health.checks.PG_AVAILABILITY']
@@ -203,7 +203,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephclient {client}'}
   seen: 'failed to create or update client "app": failed to create client "app": failed get-or-create-key client.app: exit status 22'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/client/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/client/controller.go
 - id: rook-failed-delete-existing-results-configmap
   says: 'failed to delete existing results ConfigMap {map}.'
   means: the garbage collector of Kubernetes does not delete the ConfigMap {map} of an earlier job, and the next job must wait for that
@@ -221,7 +221,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to find matching kubernetes node for "10.0.0.7". Check the CephCluster''s config and confirm each ''name'' field in spec.storage.nodes matches their "kubernetes.io/hostname" label'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/node.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-failed-get-create-update-auth-key
   says: 'failed to get, create, or update auth key for {user}'
   releases: 'rook <1.19.10'
@@ -250,7 +250,7 @@ messages:
   means: 'the StorageClass {class} of a claim that Rook should enlarge does not exist any more'
   cure: 'Make the StorageClass {class} again with the same provisioner and with allowVolumeExpansion true; its volumes were not touched. The operator then enlarges the claim at its next run.'
   seen: 'E | op-k8sutil: failed to get storageClass "fast-local". storageclasses.storage.k8s.io "fast-local" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/pvc.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/pvc.go
 - id: rook-failed-getting-cidr-ip-no-info
   says: 'failed getting CIDR for IP "{ip}": no info for ip'
   lasts: true
@@ -260,7 +260,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to cross reference network "public" canary pod status annotation and internal ip results: failed getting CIDR for IP "192.168.20.5": no info for ip "192.168.20.5"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/network.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/network.go
 - id: rook-failed-list-ceph-json-cannot-unmarshal
   says: 'failed to list *v1.Ceph{kind}: json: cannot unmarshal'
   in: [rook-ceph-operator]
@@ -291,7 +291,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   seen: 'failed to merge global config with "rook-config-override": failed to load config data from "rook-config-override": empty key name: = 3'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/config.go
 - id: rook-failed-load-operator-settings-configmap
   says: 'failed to load operator settings configmap.'
   weak: true
@@ -301,7 +301,7 @@ messages:
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'if it says forbidden, without Helm, for the first cluster of this operator'}
   seen: 'panic: failed to load operator settings configmap. Get "https://10.96.0.1:443/api/v1/namespaces/rook-ceph/configmaps/rook-ceph-operator-config": dial tcp 10.96.0.1:443: i/o timeout'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/operator.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/operator.go
 - id: rook-failed-parse-log-level-defaulting
   says: 'failed to parse log level "{level}". defaulting to'
   weak: true
@@ -310,7 +310,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_LOG_LEVEL":"<level>"}}''', if: 'with ERROR, WARNING, INFO or DEBUG'}
   seen: 'failed to parse log level "WARN". defaulting to "INFO". couldn''t parse log level WARN'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/util/logging.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/util/logging.go
 - id: rook-failed-parse-value-rook-enforce-host-network
   says: 'failed to parse value "{value}" for "ROOK_ENFORCE_HOST_NETWORK"'
   lasts: true
@@ -320,7 +320,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"<choice>"}}''', if: 'with true or false'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: 'failed to parse value "yes" for "ROOK_ENFORCE_HOST_NETWORK". assuming false value'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/controller_utils.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-failed-process-yaml-node-affinity-input
   says: 'failed to process YAML node affinity input'
   lasts: true
@@ -330,7 +330,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'failed to parse node affinity: failed to process YAML node affinity input: error unmarshaling JSON'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/node.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-failed-retrieve-configmap
   says: 'failed to retrieve "{map}" configmap'
   in: [rook-ceph-operator]
@@ -340,7 +340,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} create configmap rook-ceph-operator-config', if: 'if it is rook-ceph-operator-config that is missing'}
   seen: 'failed to retrieve "rook-ceph-operator-config" configmap. configmaps "rook-ceph-operator-config" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: rook-fatal-error-concurrent-map
   says: 'fatal error: concurrent map'
   in: [rook-ceph-operator]
@@ -359,7 +359,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} delete pods -l job-name={job} --force --grace-period=0', if: 'only if the node of that pod is gone for good'}
   seen: 'W | op-k8sutil: gave up waiting for batch job rook-ceph-osd-prepare-worker-1 to be deleted'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/job.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/job.go
 - id: rook-gave-up-waiting-deployment-update
   says: 'gave up waiting for deployment "{deployment}" to update'
   weak: true
@@ -367,7 +367,7 @@ messages:
   cure: 'Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that. Change these in the Rook resource, not the Deployment. After a crash mend the fault in its log. The reconcile goes on once it is ready.'
   look: ['Pods {ns} rook_cluster={ns}']
   seen: 'failed to start ceph mgr: gave up waiting for deployment "rook-ceph-mgr-a" to update because "ProgressDeadlineExceeded"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/deployment.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/deployment.go
 - id: rook-gave-up-waiting-pods-terminated
   says: 'gave up waiting for {pods} pods to be terminated'
   lasts: true
@@ -386,7 +386,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after disks were added'}
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_DISABLE_DEVICE_HOTPLUG":"false"}}''', if: 'to let Rook notice new disks from now on'}
   seen: 'I | ceph-cluster-controller: hotplug orchestration disabled'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
 - id: rook-ignoring-request-shrink-pvc
   says: 'ignoring request to shrink PVC "{pvc}"'
   means: the size in the device set is smaller than the volume that exists, and volumes never shrink
@@ -395,7 +395,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'ignoring request to shrink PVC "set1-data-0abcde" size from 100Gi to 50Gi, only expansion is allowed'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/pvc.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/pvc.go
 - id: rook-immutable
   says: '.ceph.rook.io "{name}" is invalid: {...}: {field} is immutable'
   unless: 'field is immutable'
@@ -403,7 +403,7 @@ messages:
   means: '{field} of a Rook object was changed, and it is fixed once the object exists'
   cure: 'Put the former value of {field} back into the manifest, the chart values or the GitOps source. For another value make a new object under another name. Do not delete the old one for that: what it describes can go with it.'
   seen: 'CephBlockPoolRadosNamespace.ceph.rook.io "team-a" is invalid: spec.blockPoolName: Invalid value: "string": blockPoolName is immutable'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-invalid-label-key
   says: 'invalid label key: {key} err:'
   lasts: true
@@ -412,7 +412,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   seen: 'failed to parse DISCOVER_AGENT_NODE_AFFINITY. invalid label key: role: err: [name part must consist of alphanumeric characters]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/node.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-listen-tcp-9443-bind-address-already-use
   says: 'listen tcp :9443: bind: address already in use'
   in: [rook-ceph-operator]
@@ -444,7 +444,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   seen: 'failed to merge global config with "rook-config-override": failed to load config data from "rook-config-override": key-value delimiter not found: osd_pool_default_size 3'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/config.go
 - id: rook-load-config-data-rook-override-unclosed-section
   says: 'failed to load config data from "rook-config-override": unclosed section'
   lasts: true
@@ -453,7 +453,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   seen: 'failed to load config data from "rook-config-override": unclosed section: [global'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/config.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/config.go
 - id: rook-module-rbd-not-found-directory
   says: 'Module rbd not found in directory'
   if: ['Node status.nodeInfo.osImage has Container-Optimized']
@@ -461,7 +461,7 @@ messages:
   means: 'the Container-Optimized OS of Google on {node} has no module rbd, which maps volumes of Ceph'
   cure: 'Use a node pool with the image type Ubuntu (ubuntu_containerd) for all nodes that mount RBD volumes. CephFS is an alternative only if its module loads there.'
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/5.10.147+'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Getting-Started/Prerequisites/prerequisites.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Getting-Started/Prerequisites/prerequisites.md
 - id: rook-module-rbd-not-found-directory-lib-modules
   says: 'Module rbd not found in directory /lib/modules/{kernel}'
   if: ['Node status.nodeInfo.kernelVersion has rpi']
@@ -481,7 +481,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch secret {secret} --type merge -p ''{"stringData":{"{key}":"<value>"}}''', if: 'with the value'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, to correct spec.cephConfigFromSecret'}
   seen: 'failed to get value for key "rgw_keystone_admin_password" in module "global" from secret "keystone": secret "keystone" is missing key "password"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-must-not-used-conflicts-internal-path
   says:
   - 'must not be used, conflicts with "{path}" internal path'
@@ -492,8 +492,8 @@ messages:
   - 'dataDirHostPath (given: "/etc/ceph") must not be used, conflicts with "/etc/ceph" internal path'
   - 'dataDirHostPath (given: "/var/lib/ceph") must not be used, conflicts with "/var/lib/ceph" internal path'
   source:
-  - https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
-  - https://github.com/rook/rook/blob/master/pkg/operator/ceph/cluster/cluster.go
+  - https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
+  - https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-no-devices-matched-storage-settings-empty-disk-path
   says: 'as no devices matched the storage settings for this node'
   if: ['CephCluster spec.storage.devicePathFilter', 'CephCluster no spec.storage.nodes']
@@ -504,7 +504,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"devicePathFilter":"<expression>"}}}''', if: 'if the filter misses the disk'}
   - {reads: 'ls -l /dev/disk/by-id /dev/disk/by-path', on: '{node}'}
   seen: 'W | cephosd: skipping OSD configuration as no devices matched the storage settings for this node "worker-1"'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: rook-no-match-platform-manifest
   says: 'no match for platform in manifest'
   if: ['Node status.nodeInfo.architecture = arm']
@@ -514,7 +514,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'until then, to keep the pods off the node by spec.placement'}
   seen: 'failed to pull and unpack image "quay.io/ceph/ceph:v19.2.3": no match for platform in manifest: not found'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Getting-Started/Prerequisites/prerequisites.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Getting-Started/Prerequisites/prerequisites.md
 - id: rook-not-valid-node-selector-operator
   says: '"{operator}" is not a valid node selector operator'
   lasts: true
@@ -523,7 +523,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to check if node node1 meets affinity terms. regarding as not match. "in" is not a valid node selector operator'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/node.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-oomkilled
   says: 'OOMKilled'
   in: [rook-ceph-operator]
@@ -542,7 +542,7 @@ messages:
   means: 'the Deployment of the operator lacks the variable POD_NAMESPACE, as it was written by hand or shortened'
   cure: 'Take the Deployment from operator.yaml of your release, or install the chart rook-ceph; both set POD_NAMESPACE and POD_NAME from the pod itself.'
   seen: 'rookcmd: rook operator namespace is not provided. expose it via downward API in the rook operator manifest file using environment variable "POD_NAMESPACE"'
-  source: https://github.com/rook/rook/blob/release-1.20/cmd/rook/ceph/operator.go
+  source: https://github.com/rook/rook/blob/v1.20.6/cmd/rook/ceph/operator.go
 - id: rook-panic-runtime-error
   says: 'Panic: runtime error'
   in: [rook-ceph-operator]
@@ -552,7 +552,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:<release>', if: 'with the newest patch release of {rook}, after its crds.yaml and common.yaml'}
   seen: 'E | ceph-spec: Panic: runtime error: invalid memory address or nil pointer dereference'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/controller_utils.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-path-type-unsupported-value-prefix
   says: 'path.type: Unsupported value: "Prefix"'
   releases: 'rook >=1.18.0, rook <1.18.8'
@@ -578,7 +578,7 @@ messages:
   cure: 'Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that. Change these in the Rook resource, not the Deployment. After a crash mend the fault in its log. The reconcile goes on once it is ready.'
   look: ['Pods {ns} rook_cluster={ns}']
   seen: 'failed to update OSD deployment "rook-ceph-osd-3": progress deadline exceeded on deployment "rook-ceph-osd-3"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/deployment.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/deployment.go
 - id: rook-rbd-map-108-cannot-send-after-transport
   says: 'rbd: map failed: (108) Cannot send after transport endpoint shutdown'
   releases: 'rook >=1.12, rook <1.15.4'
@@ -599,7 +599,7 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"{daemon}":{"limits":{"memory":"{need}Mi"}}}}}''', if: 'for a daemon of the CephCluster'}
   - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"{need}Mi"}}}}}''', if: 'for an MDS'}
   seen: 'W | ceph-spec: running the "osd" daemon(s) with 1024MB of ram, but at least 2048MB is recommended'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/spec.go
 - id: rook-save-command-output-configmap-i-o-timeout
   says: 'failed to save command output to ConfigMap{...}i/o timeout'
   means: 'the pod of this job gets no answer from the Kubernetes API, so its result is lost: a NetworkPolicy, or the network of its node, is in the way'
@@ -607,7 +607,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit networkpolicy <policy>', if: 'if a NetworkPolicy selects these pods'}
   seen: 'rookcmd: failed to save command output to ConfigMap. failed to determine if ConfigMap rook-ceph-detect-version is preexisting. Get "https://10.96.0.1:443/api/v1/namespaces/rook-ceph/configmaps/rook-ceph-detect-version": dial tcp 10.96.0.1:443: i/o timeout'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/util/cmdreporter.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/util/cmdreporter.go
 - id: rook-signal-interrupt-rook-ceph-commands
   says: ': signal: interrupt'
   in: ['rook-ceph-operator', 'ceph']
@@ -625,7 +625,7 @@ messages:
   means: 'the ratio of used space is given in percent, and Ceph counts it from 0 to 1'
   cure: 'Write spec.storage.{ratio}Ratio as a fraction: 0.85 for 85 percent. Keep nearFullRatio below backfillFullRatio, and that below fullRatio.'
   seen: 'The CephCluster "rook-ceph" is invalid: spec.storage.nearFullRatio: Invalid value: 85: spec.storage.nearFullRatio in body should be less than or equal to 1'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: rook-spec-storage-storageclassdevicesets-name-too-long
   says: 'spec.storage.storageClassDeviceSets[{index}].name: Too long'
   releases: 'rook >=1.14.3, rook <1.14.7'
@@ -653,7 +653,7 @@ messages:
   cure: 'Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that. Change these in the Rook resource, not the Deployment. After a crash mend the fault in its log. The reconcile goes on once it is ready.'
   look: ['Pods {ns} rook_cluster={ns}']
   seen: 'failed to update OSD deployment "rook-ceph-osd-3": timed out waiting on deployment "rook-ceph-osd-3"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/deployment.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/deployment.go
 - id: rook-unable-create-log-open-permission-denied
   says: 'unable to create log: open {path}: permission denied'
   lasts: true
@@ -693,7 +693,7 @@ messages:
   means: 'this Kubernetes release is too old for the CRDs of this Rook release, which hold rules that Kubernetes knows since 1.25'
   cure: 'Upgrade Kubernetes first, one minor release at a time, or take the last Rook release that supports it: the prerequisites in its documentation name the least Kubernetes release. Do not force the CRDs in with --validate=false.'
   seen: 'error validating "crds.yaml": ValidationError(CustomResourceDefinition.spec.versions[0].schema): unknown field "x-kubernetes-validations" in io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/crds.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/crds.yaml
 - id: rook-unsupported-ceph-version-need-least
   says: 'unsupported ceph version {version} {name}, need at least {least}'
   lasts: true
@@ -701,7 +701,7 @@ messages:
   cure: 'Upgrade Ceph to {least} or a later release first: of an external cluster on the side of the provider, else by spec.cephVersion.image. Or go back to a release of Rook that still supports {name}. Delete nothing, whatever the message says.'
   look: ['CephCluster spec.cephVersion.image']
   seen: 'failed to validate ceph version between external and local: unsupported ceph version 17.2.7-0 quincy, need at least reef, delete your cluster CR and create a new one with a correct ceph version'
-  source: https://github.com/rook/rook/blob/release-1.18/pkg/operator/ceph/cluster/version.go
+  source: https://github.com/rook/rook/blob/v1.18.11/pkg/operator/ceph/cluster/version.go
 - id: rook-wait-ceph-cluster-controller-caches-sync-kind
   says: 'failed to wait for ceph-cluster-controller caches to sync kind source: *v1.Node'
   releases: 'rook >=1.19.2, rook <1.20.2'
@@ -720,4 +720,4 @@ messages:
   cure: 'Bring the missing OSDs back, until ceph status shows no inactive PGs. The operator then goes on by itself.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'exec timeout waiting for process rbd to return. Sending interrupt signal to the process'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/util/exec/exec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/util/exec/exec.go

@@ -8,7 +8,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a free partition or another disk'}
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'RuntimeError: Device /dev/sdb has partitions.'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/util/device.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/device.py
 - id: rook-found-but-skipping-reconcile-ceph-cannot-finish-recovery
   says: 'found but skipping reconcile since ceph health is'
   if: ['Ceph health.checks.PG_RECOVERY_FULL']
@@ -16,7 +16,7 @@ messages:
   means: 'Ceph cannot finish a recovery, as the OSDs that it needs are full, so Rook creates and changes nothing meanwhile'
   cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. Take out no OSD meanwhile.'
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["PG_RECOVERY_FULL":{"ERROR" "Full OSDs blocking recovery: 3 pgs recovery_toofull"}]}'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/controller_utils.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-found-but-skipping-reconcile-ceph-disk-below-data
   says: 'found but skipping reconcile since ceph health is'
   if: ['Ceph health.checks.MON_DISK_CRIT']
@@ -24,7 +24,7 @@ messages:
   means: 'the disk below the data of a monitor is almost full, so Rook creates and changes nothing meanwhile'
   cure: 'Make room on the node of that monitor below dataDirHostPath (/var/lib/rook): old logs, crash reports and container images. Never delete files in the folder store.db. If store.db itself has grown to many GB, bring the PGs to active+clean first; it shrinks afterwards.'
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["MON_DISK_CRIT":{"ERROR" "mons a are very low on available space"}]}'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/controller_utils.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-found-but-skipping-reconcile-ceph-limits-nearfull-backfillfull
   says: 'found but skipping reconcile since ceph health is'
   if: ['Ceph health.checks.OSD_OUT_OF_ORDER_FULL']
@@ -37,7 +37,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-backfillfull-ratio 0.9', if: 'and'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-nearfull-ratio 0.85', if: 'and'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["OSD_OUT_OF_ORDER_FULL":{"ERROR" "full ratio(s) out of order"}]}'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/controller_utils.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-found-but-skipping-reconcile-ceph-metadata-filesystem-damaged
   says: 'found but skipping reconcile since ceph health is'
   if: ['Ceph health.checks.MDS_DAMAGE.summary.message has metadata']
@@ -48,7 +48,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start <path> recursive,repair', if: 'when the files that can be read are copied, for each damaged directory'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 damage ls'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["MDS_DAMAGE":{"ERROR" "1 MDSs report damaged metadata"}]}'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/controller_utils.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-found-but-skipping-reconcile-ceph-osd-full-takes
   says: 'found but skipping reconcile since ceph health is'
   if: ['Ceph health.checks.OSD_FULL']
@@ -59,7 +59,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.96', if: 'only to be able to delete'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.95', if: 'when there is room again'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["OSD_FULL":{"ERROR" "1 full osd(s)"}]}'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/controller_utils.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-found-but-skipping-reconcile-ceph-rank-filesystem-marked
   says: 'found but skipping reconcile since ceph health is'
   if: ['Ceph health.checks.MDS_DAMAGE.summary.message has daemon']
@@ -70,7 +70,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'before any repair, with the damaged rank, and then copy the file out of the toolbox'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["MDS_DAMAGE":{"ERROR" "1 mds daemon damaged"}]}'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/controller_utils.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-found-but-skipping-reconcile-ceph-scrubbing-copies-objects
   says: 'found but skipping reconcile since ceph health is'
   if: ['Ceph health.checks.PG_DAMAGED.summary.message has inconsistent']
@@ -81,7 +81,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which copy is wrong'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["PG_DAMAGED":{"ERROR" "Possible data damage: 1 pg inconsistent"}]}'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/controller_utils.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-invalid-partition-data
   says: 'Invalid partition data!'
   in: [rook-ceph-osd-prepare, rook-discover]
@@ -130,7 +130,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"deviceFilter":"<expression>"}}}''', if: 'if the filter misses the disk'}
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'W | cephosd: skipping OSD configuration as no devices matched the storage settings for this node "worker-1"'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: rook-no-devices-matched-storage-settings-every-disk-node
   says: 'as no devices matched the storage settings'
   if: ['CephCluster spec.storage.useAllDevices = true', 'CephCluster no spec.storage.deviceFilter', 'CephCluster no spec.storage.nodes']
@@ -139,7 +139,7 @@ messages:
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'W | cephosd: skipping OSD configuration as no devices matched the storage settings for this node "worker-1"'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: rook-no-disk-found-osd-id-in-osd
   says: no disk found with OSD ID
   in: [rook-ceph-osd]
@@ -194,7 +194,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'when no OSD lies in a directory any more'}
   seen: 'E | ceph-cluster-controller: running osds on directory is not supported anymore, use devices instead.'
-  source: https://github.com/rook/rook/blob/release-1.5/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.5.12/pkg/operator/ceph/cluster/cluster.go
 - id: rook-skipping-creation-osds-nodes-node-unschedulable
   says: 'skipping creation of OSDs on nodes [{...}]: node is unschedulable'
   means: the nodes are cordoned, and Rook makes no OSDs on cordoned nodes
@@ -203,7 +203,7 @@ messages:
   - {changes: 'kubectl uncordon <node>', if: 'when the maintenance is over'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"scheduleAlways":true}}}''', if: 'only if OSDs must come up on cordoned nodes'}
   seen: 'skipping creation of OSDs on nodes [worker-1 worker-2]: node is unschedulable'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/node.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-skipping-creation-osds-nodes-placement-settings-do
   says: 'skipping creation of OSDs on nodes [{...}]: placement settings do not match'
   lasts: true
@@ -224,7 +224,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the node has an empty disk'}
   - {reads: 'lsblk -f /dev/{device}', on: '{node}'}
   seen: 'I | cephosd: skipping device "sda1" because it contains a filesystem "ext4"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-skipping-device-because-contains-filesystem-ceph
   says: 'skipping device "{device}" because it contains a filesystem "ceph_bluestore"'
   in: [rook-ceph-osd-prepare]
@@ -233,7 +233,7 @@ messages:
   run:
   - {reads: 'ceph-volume raw list /dev/{device}', on: 'the node of the disk', if: 'if its OSD does not run, to read the fsid on the disk, in a container of Ceph that sees the disks'}
   seen: 'I | cephosd: skipping device "sdc" because it contains a filesystem "ceph_bluestore"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-skipping-device-because-contains-filesystem-mpath
   says: 'skipping device "{device}" because it contains a filesystem "mpath_member"'
   in: [rook-ceph-osd-prepare]
@@ -277,7 +277,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"deviceFilter":"<expression>"}}}''', if: 'if the disk is meant for Ceph'}
   seen: 'I | cephosd: skipping device "zd0" that does not match the device filter/list ([{^sd. 1 false true}]). <nil>'
-  source: 'https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go'
+  source: 'https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go'
 - id: rook-skipping-device-does-not-match-filter-list
   says: 'skipping device "{device}" that does not match the device filter/list'
   in: [rook-ceph-osd-prepare]
@@ -287,7 +287,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the disk is meant for Ceph'}
   seen: 'I | cephosd: skipping device "zd0" that does not match the device filter/list ([{^sd. 1 false true}]). <nil>'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-skipping-device-gpt-headers
   says: 'skipping device "{device}": [{...}"Has GPT headers"'
   in: [rook-ceph-osd-prepare]
@@ -299,14 +299,14 @@ messages:
   - {reads: 'lsblk -f /dev/{device}', on: '{node}'}
   - {reads: 'wipefs -n /dev/{device}', on: '{node}'}
   seen: 'cephosd: skipping device "sdb": ["Has GPT headers"].'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/util/device.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/device.py
 - id: rook-skipping-device-insufficient-space-5gb
   says: 'skipping device "{device}": ["Insufficient space (<5GB)'
   in: [rook-ceph-osd-prepare]
   means: the disk {device} is smaller than 5 GB, the least that an OSD takes
   cure: Give the node a larger disk; or, for a small disk that is not meant for Ceph, ignore the line.
   seen: 'I | cephosd: skipping device "sdd": ["Insufficient space (<5GB)"].'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: rook-skipping-device-mountpoint
   says: 'skipping device "{device}" with mountpoint'
   in: [rook-ceph-osd-prepare]
@@ -316,7 +316,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is unmounted and empty'}
   - {reads: 'lsblk -f /dev/{device}', on: '{node}'}
   seen: 'I | cephosd: skipping device "sda2" with mountpoint "boot"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-skipping-device-until-admin-specifies-can-used
   says: 'skipping device "{device}" until the admin specifies it can be used by an osd'
   in: [rook-ceph-osd-prepare]
@@ -326,7 +326,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name devices or a deviceFilter'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"useAllDevices":true}}}''', if: 'instead, if every empty disk of the nodes may be used'}
   seen: 'I | cephosd: skipping device "sdb" until the admin specifies it can be used by an osd'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-skipping-device-used-ceph-disk
   says: 'skipping device "{device}": ["Used by ceph-disk"'
   in: [rook-ceph-osd-prepare]
@@ -337,7 +337,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.storage names the old label'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: 'I | cephosd: skipping device "sdb5": ["Used by ceph-disk"].'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: rook-skipping-mon-health-check-mons-labeled
   says: 'skipping mon health check since mons are labeled with'
   means: a mon Deployment has the label ceph.rook.io/do-not-reconcile, and as long as one has it, Rook watches and replaces no mon at all
@@ -345,7 +345,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} label deployment -l app=rook-ceph-mon ceph.rook.io/do-not-reconcile-', if: 'when the maintenance is over'}
   seen: 'skipping mon health check since mons are labeled with ceph.rook.io/do-not-reconcile: [b]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/health.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-skipping-mon-reconcile-mons-labeled
   says: 'skipping mon reconcile since mons are labeled with'
   lasts: true
@@ -354,7 +354,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} label deployment -l app=rook-ceph-mon ceph.rook.io/do-not-reconcile-', if: 'when the maintenance is over'}
   seen: 'W | op-mon: skipping mon reconcile since mons are labeled with ceph.rook.io/do-not-reconcile: [a]'
-  source: https://github.com/rook/rook/blob/release-1.18/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.18.11/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-skipping-osd-configuration-no-devices-matched
   says: 'skipping OSD configuration as no devices matched the storage settings for this node'
   means: the prepare job found no device on this node that spec.storage selects and that is empty
@@ -365,7 +365,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the node has an empty disk that is selected'}
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'W | cephosd: skipping OSD configuration as no devices matched the storage settings for this node "worker-1"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-skipping-reconcile-because-label-set-cephcluster
   says: 'Skipping reconcile because label "{label}" is set on the CephCluster'
   means: the CephCluster has the label {label}, so changes of its spec and upgrades have no effect
@@ -373,7 +373,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} label cephcluster {cluster} {label}-', if: 'when the maintenance is over'}
   seen: 'Skipping reconcile because label "ceph.rook.io/do-not-reconcile" is set on the CephCluster'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
 - id: rook-skipping-reconcile-ceph-health-failed-get-status
   says: 'skipping reconcile since ceph health is {...}failed to get status'
   means: 'the operator gets no answer from the monitors, and creates and changes nothing without it'
@@ -388,7 +388,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} label cephcluster {cluster} ceph.rook.io/do-not-reconcile-', if: 'when the maintenance is over'}
   seen: 'skipping reconcile of CephCluster "rook-ceph" since label "ceph.rook.io/do-not-reconcile" is set'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
 - id: rook-skipping-starting-deployment-mon-marked-skip
   says: 'skipping starting deployment for mon "{mon}" since marked to skip reconcile'
   lasts: true
@@ -397,7 +397,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-mon-{mon} ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
   seen: 'I | op-mon: skipping starting deployment for mon "a" since marked to skip reconcile'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-skipping-update-osd-labeled
   says: 'Skipping update for OSD {id} since labeled with'
   means: the Deployment of osd.{id} has the label ceph.rook.io/do-not-reconcile, so no upgrade reaches it
@@ -405,7 +405,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-osd-{id} ceph.rook.io/do-not-reconcile-', if: 'when the maintenance is over'}
   seen: 'Skipping update for OSD 3 since labeled with ceph.rook.io/do-not-reconcile'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-topology-conflict-detected-but-skipping-failure-osds
   says: 'Topology conflict detected, but skipping failure since OSDs already exist'
   lasts: true
@@ -414,4 +414,4 @@ messages:
   run:
   - {changes: 'kubectl label node <node> <topology label>=<value> --overwrite', if: 'for one node after the other, each time at active+clean'}
   seen: 'Topology conflict detected, but skipping failure since OSDs already exist. invalid topology: "topology.rook.io/rack" value "r1" appears under both "zone-a" and "zone-b"'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md

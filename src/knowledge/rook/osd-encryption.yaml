@@ -8,7 +8,7 @@ messages:
   run:
   - {reads: 'dmsetup info -c', on: 'the node {name}', if: 'to see which mapping is open'}
   seen: 'W | op-osd: crypto-close job for osd.3 previously failed; recreating it on node "worker-2"'
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/cluster/osd/replace_destroy.go
+  source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/pkg/operator/ceph/cluster/osd/replace_destroy.go
 - id: rook-device-already-exists
   says: 'Device {device} already exists'
   in: [rook-ceph-osd]
@@ -30,7 +30,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"migration":{"confirmation":null},"store":{"updateStore":null}}}}'''}
   seen: 'I | op-osd: migration is required for OSD.3 due to change in encryption settings from true to false in storageClassDeviceSet ""'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/migrate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/migrate.go
 - id: rook-encrypted-disk-not-ceph-cluster
   says: 'the encrypted disk is not from a ceph cluster'
   in: [rook-ceph-osd-prepare]
@@ -41,14 +41,14 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the disk shall become an OSD, when it is empty'}
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'E | cephosd: ceph_fsid not found in the LUKS header, the encrypted disk is not from a ceph cluster'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-encrypted-disk-part-different-ceph-cluster
   says: 'encrypted disk "{disk}" is part of a different ceph cluster "{fsid}"'
   lasts: true
   means: 'the disk {disk} holds an encrypted OSD of another Ceph cluster, with the fsid {fsid}'
   cure: 'Compare {fsid} with the fsid of this cluster. If the Secret rook-ceph-mon was lost and made anew, restore the former one and the OSD comes back. If that cluster is given up for good, clear the disk as the teardown guide says, then restart the operator.'
   seen: 'E | cephosd: encrypted disk "/dev/sdb" is part of a different ceph cluster "1c0de000-0000-4000-8000-000000000001"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/encryption.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/encryption.go
 - id: rook-encryption-not-supported-partitions-metadatadevice
   says: 'since encryption is not supported on partitions with a `metadataDevice` or `osdsPerDevice > 1`'
   means: encryptedDevice is on and the disk is a partition, which does not go together with metadataDevice or osdsPerDevice
@@ -56,7 +56,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if this OSD need not be encrypted'}
   seen: 'skipping partition "sdb1" for lvm mode since encryption is not supported on partitions with a `metadataDevice` or `osdsPerDevice > 1`'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-encryption-passphrase-empty-env-var
   says: 'encryption passphrase is empty in env var'
   in: [rook-ceph-osd-prepare]
@@ -64,7 +64,7 @@ messages:
   means: 'the prepare job got no key for the encrypted disk of an OSD, so it cannot open it'
   cure: 'See that the Secret rook-ceph-osd-encryption-key-* of its claim exists, or that the key store answers. Restore the key from a backup if it is gone; the data cannot be read without it.'
   seen: 'encryption passphrase is empty in env var "CEPH_VOLUME_DMCRYPT_SECRET"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-failed-find-encrypted-block-device-not-opened
   says: 'failed to find the encrypted block device for "{device}", not opened?'
   in: [rook-ceph-osd-prepare]
@@ -82,7 +82,7 @@ messages:
   means: 'the key that Rook has for this encrypted OSD does not open its disk: the disk was encrypted with another one'
   cure: 'Never wipe the disk if it may hold data. Look for the right key: in an older version of the entry in the key management service, or in a backup of the Secret rook-ceph-osd-encryption-key-* of its PVC. If the disk comes from a cluster that is gone, clean it and restart the operator.'
   seen: 'failed to open encrypted block device "/mnt/set1-data-0abcde" on "/dev/mapper/set1-data-0abcde-block-dmcrypt": failed to open encrypted device "/mnt/set1-data-0abcde": exit status 2'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/encryption.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/encryption.go
 - id: rook-failed-open-encrypted-device-exit-status-5
   says: 'failed to open encrypted device "{device}": exit status 5'
   lasts: true
@@ -92,7 +92,7 @@ messages:
   - {disrupts: 'cryptsetup luksClose <mapping>', on: '{node}', if: 'if no other pod of this OSD runs'}
   - {reads: 'dmsetup ls', on: '{node}'}
   seen: 'failed to open encrypted device "/mnt/set1-data-0abcde": exit status 5'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/encryption.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/encryption.go
 - id: rook-failed-open-key-file
   says: 'Failed to open key file.'
   in: [rook-ceph-osd]
@@ -122,7 +122,7 @@ messages:
   - 'CephCluster spec.security.kms.tokenSecretName'
   - 'CephCluster spec.security.kms.connectionDetails.VAULT_ADDR'
   seen: 'failed to set kek as an environment variable: failed to retrieve key encryption key from "vault" kms'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-failed-start-migration-due-unhealthy-pgs
   says: 'failed to start migration due to unhealthy PGs'
   means: a change of store type or encryption replaces OSDs one by one, and that starts only while all placement groups are clean
@@ -130,7 +130,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"migration":{"confirmation":null}}}}''', if: 'to call the migration off'}
   seen: 'failed to start OSD migration: failed to start migration due to unhealthy PGs'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-indexerror-list-index-out-range
   says: 'IndexError: list index out of range'
   in: [rook-ceph-osd-prepare]
@@ -157,7 +157,7 @@ messages:
   cure: 'See in the key store whether the entry with the name of the PVC is there, and whether the path in spec.security.kms.connectionDetails is the one from when the OSD was made. Restore the entry from a backup of the key store: without the key the data of this OSD cannot be read. Do not delete the PVC.'
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_BACKEND_PATH']
   seen: 'rookcmd: key encryption key is empty'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/encryption.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/encryption.go
 - id: rook-lock-volume-id-rados-ret-1-operation
   says: 'failed to lock volume ID {...}rados: ret=-1, Operation not permitted'
   releases: 'rook <1.17.2'
@@ -175,7 +175,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if this OSD need not be encrypted'}
   seen: 'I | cephosd: logical volume "/dev/vg0/ceph" is not picked because encrypted OSD on LV is not allowed'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-not-picked-because-encrypted-osd-partition
   says: 'is not picked because encrypted OSD on partition is not allowed'
   means: encryptedDevice is on, and Rook encrypts whole disks only, not partitions
@@ -184,7 +184,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"config":{"encryptedDevice":"false"}}}}''', if: 'if new OSDs need not be encrypted'}
   seen: 'I | cephosd: partition "sdb1" is not picked because encrypted OSD on partition is not allowed'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-not-valid-luks-device
   says: 'is not a valid LUKS device'
   in: [rook-ceph-osd]
@@ -194,7 +194,7 @@ messages:
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'Device /var/lib/ceph/osd/ceph-1/block-tmp is not a valid LUKS device.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/spec.go
 - id: rook-skipping-device-because-contains-filesystem-crypto
   says: 'skipping device "{device}" because it contains a filesystem "crypto_LUKS"'
   if: ['CephCluster spec.cleanupPolicy.wipeDevicesFromOtherClusters = true']
@@ -224,7 +224,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-osd-{id} ceph.rook.io/do-not-reconcile-', if: 'when the maintenance is over'}
   seen: 'I | op-osd: skipping migration of OSD.3 labeled with "ceph.rook.io/do-not-reconcile"'
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/cluster/osd/osd.go
+  source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-starting-mon-host-networking-non-default-port
   says: 'Starting mon {mon} with host networking on a non-default port {port}.'
   lasts: true
@@ -233,7 +233,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mon-{mon} --replicas=0', if: 'with one more node free and all monitors in quorum'}
   seen: 'W | op-mon: Starting mon a with host networking on a non-default port 6790. The mon must be failed over before enabling msgr2.'
-  source: https://github.com/rook/rook/blob/release-1.10/pkg/operator/ceph/cluster/mon/spec.go
+  source: https://github.com/rook/rook/blob/v1.10.13/pkg/operator/ceph/cluster/mon/spec.go
 - id: rook-your-distro-built-luks1-default
   says: 'is your distro built with LUKS1 as a default?'
   means: the disk was encrypted in the old format LUKS1, which cannot hold the label that Rook needs
@@ -242,4 +242,4 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a release that is not older than the one that runs'}
   seen: 'failed to set subsystem "ceph_fsid=abc" and label "pvc_name=set1" to encrypted device "/dev/xvdb". is your distro built with LUKS1 as a default?.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/encryption.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/encryption.go

@@ -14,7 +14,7 @@ messages:
   - {changes: 'dnf install -y lvm2', on: '{node}', if: 'on RHEL and its relatives'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: 'failed to configure devices: failed to initialize osd: binary "lvm" does not exist on the host, make sure lvm2 package is installed'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-can-not-specified-metadatadevice-global-osd
   says: 'can not be specified as metadataDevice in the global OSD configuration'
   means: metadataDevice is a partition, and Rook takes partitions for that only per device
@@ -22,7 +22,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'Partition device /dev/nvme0n1p3 can not be specified as metadataDevice in the global OSD configuration or in the node level OSD configuration'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-ceph-volume-osd-prepare-does-not-support
   says: '`ceph-volume osd prepare` doesn''t support multiple OSDs per device'
   weak: true
@@ -31,7 +31,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'W | cephosd: `ceph-volume osd prepare` doesn''t support multiple OSDs per device'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-command-returned-non-zero-exit-status-127
   says: 'command returned non-zero exit status: 127'
   in: [rook-ceph-osd-prepare]
@@ -53,7 +53,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when the disk is back'}
   - {reads: 'pvs; vgs; lvs', on: '{node}'}
   seen: 'failed to activate volume group for lv "/dev/ceph-data/osd0". output:   Volume group "ceph-data" not found: exit status 5'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-failed-create-enough-required-devices-no-device-fit
   says: 'failed to create enough required devices, required: []'
   if: ['CephCluster spec.storage.config.metadataDevice']
@@ -116,7 +116,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the logical volume is meant for Ceph'}
   seen: 'I | cephosd: logical volume "/dev/mapper/vg0-ceph" is not picked by `useAllDevices: true`. please specify the exact device name (e.g. /dev/vg/lv) in `devices` field instead'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-metadata-device-not-found
   says: 'metadata device {device} is not found'
   means: the metadataDevice {device} of spec.storage does not exist on this node
@@ -126,7 +126,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   - {reads: 'ls -l /dev/disk/by-id', on: '{node}'}
   seen: 'failed to configure devices: failed to initialize osd: metadata device nvme1n1 is not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-metadata-device-not-found-metadatadevice-written-without
   says: 'metadata device {vg}/{lv} is not found'
   unless: 'metadata device /'
@@ -136,7 +136,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if no prepare job starts'}
   seen: 'failed to configure devices: failed to initialize osd: metadata device fast/db-1 is not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-metadatadevice-device-dev-dm
   says: 'as metadataDevice for device /dev/dm-'
   releases: 'rook <1.19.2'
@@ -155,7 +155,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to initialize osd: metadataDevice (/dev/nvme0n1) has more than 1 databaseSizeMB value set: 20480 != 40960'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-more-than-1-osdsperdevice-value-set
   says: 'has more than 1 osdsPerDevice value set'
   means: two disks share one metadataDevice, but have different values of osdsPerDevice
@@ -163,7 +163,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'metadataDevice (nvme0n1) has more than 1 osdsPerDevice value set: 1 != 2'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-not-picked-because-osdsperdevice-1-lv
   says: 'is not picked because osdsPerDevice > 1 on LV is not supported'
   means: osdsPerDevice is more than 1, which works on whole disks only, not on a logical volume
@@ -171,7 +171,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'I | cephosd: logical volume "/dev/vg0/ceph" is not picked because osdsPerDevice > 1 on LV is not supported'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-partition-metadatadevice-can-only-used-one-data
   says: 'partition metadataDevice {device} can only be used by one data device'
   lasts: true
@@ -180,7 +180,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'W | cephosd: partition metadataDevice /dev/nvme0n1p3 can only be used by one data device'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-partition-pass-lvs-raw-block-devices
   says: '{device} is a partition, please pass LVs or raw block devices'
   lasts: true
@@ -214,7 +214,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'exec: --> 60.00 GB was requested for block_db_size, but only 37.25 GB can be fulfilled'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/devices/lvm/batch.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/devices/lvm/batch.py
 - id: rook-skipping-device-because-contains-filesystem-lvm2
   says: 'skipping device "{device}" because it contains a filesystem "LVM2_member"'
   in: [rook-ceph-osd-prepare]
@@ -224,7 +224,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a logical volume in spec.storage.nodes'}
   - {reads: 'lvs -o vg_name,lv_name,lv_size,devices,lv_tags', on: '{node}'}
   seen: 'I | cephosd: skipping device "sde3" because it contains a filesystem "LVM2_member"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-skipping-device-locked
   says: 'skipping device "{device}": ["locked"'
   in: [rook-ceph-osd-prepare]
@@ -235,7 +235,7 @@ messages:
   - {reads: 'lsblk /dev/{device}', on: '{node}'}
   - {reads: 'dmsetup ls --tree', on: '{node}'}
   seen: 'I | cephosd: skipping device "sdb": ["locked"].'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: rook-skipping-device-lvm-detected
   says: 'skipping device "{device}": ["LVM detected"'
   in: [rook-ceph-osd-prepare]
@@ -245,7 +245,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a logical volume in spec.storage.nodes'}
   - {reads: 'lvs -o vg_name,lv_name,lv_size,devices,lv_tags', on: '{node}'}
   seen: 'I | cephosd: skipping device "sdb": ["LVM detected", "Insufficient space (<10 extents) on vgs"].'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: rook-unable-proceed-non-existing-device
   says: 'Unable to proceed with non-existing device: {device}'
   lasts: true
@@ -256,7 +256,7 @@ messages:
   - {changes: 'vgchange -ay', on: '{node}', if: 'for a logical volume'}
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   seen: 'RuntimeError: Unable to proceed with non-existing device: /dev/sdd'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/util/device.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/device.py
 - id: rook-wrong-db-device-required-actual
   says: 'wrong db device for {data}, required: {want}, actual:'
   lasts: true
@@ -265,4 +265,4 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'wrong db device for /dev/sda, required: /dev/dm-3, actual: /dev/mapper/mpatha'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go

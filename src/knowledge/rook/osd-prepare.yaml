@@ -5,7 +5,7 @@ messages:
   cure: Bring OSDs that are down back and let the placement groups recover; the update then goes on. If a prepare pod is Pending or hangs, repair that one.
   look: ['Pods {ns} app=rook-ceph-osd-prepare', 'Pods {ns} app=rook-ceph-osd']
   seen: 'aborting OSD provisioning after waiting more than 20 minutes for OSDs to finish processing'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/status.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/status.go
 - id: rook-ceph-volume-raw-list
   says: '+ ceph-volume raw list'
   in: [hangs]
@@ -26,7 +26,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the disk belongs to this cluster'}
   - {reads: 'ceph-volume raw list {device}', on: 'the node of the disk', if: 'to read the fsid on the disk, in a container of Ceph that sees the disks'}
   seen: 'RuntimeError: Device /dev/sdb has bluestore signature.'
-  source: https://github.com/ceph/ceph/blob/main/src/ceph-volume/ceph_volume/util/device.py
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/device.py
 - id: rook-failed-create-enough-required-devices
   says: 'failed to create enough required devices, required:'
   weak: true
@@ -37,7 +37,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'failed to configure devices: failed to initialize osd: failed to create enough required devices, required: [], actual: []'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-failed-destroy-osd-exit-status-1
   says: 'failed to destroy osd.{id}.: exit status 1'
   in: [rook-ceph-osd-prepare]
@@ -58,7 +58,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after the repair'}
   seen: 'E | op-osd: failed to provision OSD(s) on node worker-1. &{OSDs:[] Status:failed PvcBackedOSD:false Message:failed to configure devices: failed to initialize osd}'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/status.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/status.go
 - id: rook-failed-read-signature-input-output-error
   says: 'failed to read signature from "{device}"{...}input/output error'
   lasts: true
@@ -68,7 +68,7 @@ messages:
   - {reads: 'dmesg -T | grep {device}', on: '{node}'}
   - {reads: 'smartctl -a /dev/{device}', on: '{node}'}
   seen: 'skipping device "sdb", failed to get OSD information. failed to read signature from "sdb". read /dev/sdb: input/output error'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-failed-wipefs
   says: 'failed to wipefs on "{device}"'
   if: ['CephCluster spec.cleanupPolicy.wipeDevicesFromOtherClusters']
@@ -78,7 +78,7 @@ messages:
   run:
   - {reads: 'lsblk -o NAME,TYPE,FSTYPE,MOUNTPOINT', on: '{node}'}
   seen: 'failed to wipe devices from other clusters: failed to wipefs on "/dev/sdb": wipefs: error: /dev/sdb: probing initialization failed: Device or resource busy'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-get-create-auth-key-client-bootstrap-osd
   says: 'failed to get or create auth key for client.bootstrap-osd'
   means: 'the prepare job got no key from the mons: it does not reach them from this node, or they have no quorum'
@@ -109,7 +109,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_ALLOW_LOOP_DEVICES":"true"}}''', if: 'only for a test cluster'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'then, to name the device in spec.storage.nodes'}
   seen: 'I | cephosd: loop device "loop0" is not picked by `deviceFilter`. please specify the exact device name (e.g. /dev/loop0) in `devices` field instead'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-no-instance-osd-running-ceph-cluster-incomplete
   says: 'no instance of osd.{id} is running on ceph cluster "{fsid}" (incomplete prepare'
   means: the disk carries the beginnings of osd.{id}, but its making was broken off, so it has no identity in this cluster
@@ -118,7 +118,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{id}'}
   seen: 'skipping since no instance of osd.4 is running on ceph cluster "1c0de000-0000-4000-8000-000000000001" (incomplete prepare? consider wiping the disks)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-oomkilled-in-osd-prepare
   says: 'OOMKilled'
   in: [rook-ceph-osd-prepare]
@@ -147,7 +147,7 @@ messages:
   means: the new OSD on {device} is written, but ceph-volume cannot list it, so Rook cannot start it yet
   cure: 'Let the job try again. If it stays so, make sure that udev runs on the node (/run/udev/data is not empty) and set spec.cephVersion.image to Ceph 20.2.2 or later, which lists devices again where udev data are late.'
   seen: 'failed to configure devices: an OSD was prepared on device "/dev/sdb", but ceph-volume does not report it'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-osd-running-different-ceph-cluster
   says:
   - 'osd{id}: "{uuid}" running on a different ceph cluster "{fsid}"'
@@ -159,7 +159,7 @@ messages:
   seen:
   - 'skipping osd3: "f4a0ae55-0b96-4304-a4cc-2f2f3d13a341" running on a different ceph cluster "1c0de000-0000-4000-8000-000000000001"'
   - 'skipping osd.3: "f4a0ae55-0b96-4304-a4cc-2f2f3d13a341" belonging to a different ceph cluster "1c0de000-0000-4000-8000-000000000001"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/volume.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-regex-failed-device-filter
   says: 'regex failed on device "{device}" and filter "{filter}"'
   in: [rook-ceph-osd-prepare]
@@ -170,7 +170,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {reads: 'lsblk', on: '{node}'}
   seen: 'E | cephosd: regex failed on device "sdb" and filter "*". error parsing regexp: missing argument to repetition operator: `*`'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/daemon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-task-ceph-volume-blocked-more-than-seconds
   says: 'task ceph-volume:{pid} blocked for more than {seconds} seconds'
   means: 'ceph-volume reads all disks of the node to find that of its OSD, and hangs at a mapped RBD volume that needs this very OSD'
@@ -199,7 +199,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'W | inventory: skipping device "md0". unsupported diskType raid1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/clusterd/disk.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/clusterd/disk.go
 - id: rook-unsupported-disktype-raid-rook-takes-no-software
   says: 'unsupported diskType raid'
   in: ['rook-ceph-osd-prepare']
@@ -210,7 +210,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'W | inventory: skipping device "md0". unsupported diskType raid1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/clusterd/disk.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/clusterd/disk.go
 - id: rook-unsupported-disktype-raid-rook-takes-no-software-md
   says: 'unsupported diskType raid'
   in: ['rook-ceph-osd-prepare']
@@ -221,7 +221,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'W | inventory: skipping device "md0". unsupported diskType raid1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/clusterd/disk.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/clusterd/disk.go
 - id: rook-unsupported-disktype-raid-rook-takes-no-software-md-device
   says: 'unsupported diskType raid'
   in: ['rook-ceph-osd-prepare']
@@ -232,7 +232,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'W | inventory: skipping device "md0". unsupported diskType raid1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/clusterd/disk.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/clusterd/disk.go
 - id: rook-unsupported-disktype-raid-rook-takes-no-software-md-device-osd-metadata
   says: 'unsupported diskType raid'
   in: ['rook-ceph-osd-prepare']
@@ -243,4 +243,4 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'W | inventory: skipping device "md0". unsupported diskType raid1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/clusterd/disk.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/clusterd/disk.go

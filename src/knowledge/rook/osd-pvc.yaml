@@ -39,7 +39,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'device set "set1" name is duplicated, OSDs cannot be configured'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-did-not-find-available-persistent-volumes-bind
   says: 'didn''t find available persistent volumes to bind'
   in: [rook-ceph-osd-prepare, rook-ceph-mon]
@@ -59,7 +59,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the OSD shall stay'}
   seen: 'failed to update OSD 3. failed to generate config for OSD 3 on PVC "set1-data-0q9fjw": failed to find valid VolumeSource for PVC "set1-data-0q9fjw"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-found-duplicate-volume-claim-template-device-set
   says: 'found duplicate volume claim template "{template}" for device set "{set}"'
   lasts: true
@@ -69,7 +69,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'found duplicate volume claim template "data" for device set "set1"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/deviceSet.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/deviceSet.go
 - id: rook-invalid-pvc-index-found-device-set
   says: 'invalid PVC index "{...}" found for device set "{set}"'
   lasts: true
@@ -78,7 +78,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} label pvc <pvc> ceph.rook.io/setIndex=<number> --overwrite', if: 'with the claim and the number in its name'}
   seen: 'invalid PVC index "" found for device set "set1"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/deviceSet.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/deviceSet.go
 - id: rook-node-selector-not-found-deployment-osd-pvc
   says: 'node selector not found on deployment for osd with pvc "{pvc}"'
   means: 'neither an OSD nor a pod that prepares one runs on the claim {pvc}, so Rook does not know its node'
@@ -87,7 +87,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'failed to get crushHostname of non-portable PVC "set1-data-0q9fjw": node selector not found on deployment for osd with pvc "set1-data-0q9fjw"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-nodes-available-node-did-not-match-pod
   says: 'nodes are available: {count} node(s) didn''t match Pod''s node affinity/selector.'
   in: [rook-ceph-osd-prepare]
@@ -121,7 +121,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if storageClassName is wrong'}
   seen: '0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. preemption: 0/3 nodes are available'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/pvc-cluster.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/pvc-cluster.md
 - id: rook-skipping-device-because-contains-filesystem-rook-before-1
   says: 'skipping device "{device}" because it contains a filesystem "mpath_member"'
   in: [rook-ceph-osd-prepare]
@@ -142,7 +142,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to create OSD provisioner for storageClassDeviceSet "set1". missing the data template'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/create.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/create.go
 - id: rook-storageclassdeviceset-no-volumeclaimtemplate
   says:
   - 'for storageClassDeviceSet "{set}". no volumeClaimTemplate is specified'
@@ -155,8 +155,8 @@ messages:
   - 'failed to provision OSDs on PVC for storageClassDeviceSet "set1". no volumeClaimTemplate is specified. user must specify a volumeClaimTemplate'
   - 'cannot use device set "set1" for creating osds no volumeClaimTemplate specified for device set "set1"'
   source:
-  - https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/deviceSet.go
-  - https://github.com/rook/rook/blob/release-1.5/pkg/operator/ceph/cluster/osd/deviceSet.go
+  - https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/deviceSet.go
+  - https://github.com/rook/rook/blob/v1.5.12/pkg/operator/ceph/cluster/osd/deviceSet.go
 - id: rook-timed-out-waiting-pvc-size-updated
   says: 'timed out waiting for PVC size to be updated'
   means: 'the volume of an OSD did not grow to its new size in time, so the OSD still works with the old one'
@@ -164,7 +164,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph.rook.io/pvc=<pvc>', if: 'when the PVC has its new size and all PGs are active+clean, for one OSD at a time'}
   seen: 'W | op-osd: timed out waiting for PVC size to be updated, osds may need to be restarted manually after resize'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/deviceSet.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/deviceSet.go
 - id: rook-useallnodes-set-false-no-nodes
   says: 'useAllNodes is set to false and no nodes, storageClassDevicesets or volumeSources are specified'
   means: spec.storage selects nothing, neither nodes nor device sets, so there will be no OSD
@@ -173,7 +173,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to list nodes or a device set'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"useAllNodes":true}}}''', if: 'instead, to use all nodes'}
   seen: 'useAllNodes is set to false and no nodes, storageClassDevicesets or volumeSources are specified, no OSD pods are going to be created'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-volume-node-affinity-conflict
   says: 'had volume node affinity conflict'
   in: [rook-ceph-osd]
@@ -184,4 +184,4 @@ messages:
   run:
   - {changes: 'kubectl uncordon <node of the disk>', if: 'if the node of the disk is cordoned and the maintenance is over'}
   seen: '0/3 nodes are available: 3 node(s) had volume node affinity conflict.'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/pvc-cluster.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/pvc-cluster.md

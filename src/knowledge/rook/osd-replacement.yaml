@@ -7,7 +7,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-<id> {key}-', if: 'to take the wrong annotation back'}
   seen: 'annotation "osd.rook.io/replace" value "yes-really-replace-osd-3" does not match the deployment''s OSD id (expected "yes-really-replace-osd-4")'
-  source: https://github.com/rook/rook/blob/master/design/ceph/osd-replacement.md
+  source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/design/ceph/osd-replacement.md
 - id: rook-delete-configmap-osd-replace-config-does-not-exist
   says: 'failed to delete ConfigMap osd-replace-config; it does not exist'
   releases: 'rook >=1.15.0, rook <1.15.4'
@@ -26,7 +26,7 @@ messages:
   cure: 'Get the prepare job of its node or claim to finish: make room for a Pending pod, free a disk that is busy, or replace one with I/O errors; its log names any other reason. Its data is on the other OSDs meanwhile, so remove none of them. Rook goes on once osd.{id} runs.'
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'op-osd: deployment for the last migrated OSD with ID - 3 is not found.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/migrate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/migrate.go
 - id: rook-did-not-match-pod-node-job-removed-cluster
   says: 'didn''t match Pod''s node affinity/selector'
   in: [rook-ceph-osd-prepare]
@@ -46,7 +46,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-osd-<id> ceph-osd-id=<id>', if: 'for the Deployment of an OSD that lacks the label'}
   seen: 'failed to parse label "ceph-osd-id" on deployment "rook-ceph-osd-3". did a user modify the deployment and remove the label?'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-failed-check-if-osd-safe-destroy
   says: 'failed to check if osd {id} is safe to destroy'
   means: 'Ceph cannot say yet whether the data of osd.{id} stands elsewhere too, and Rook does not remove the OSD before'
@@ -55,7 +55,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {id}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg dump_stuck'}
   seen: 'failed to check if osd 3 is safe to destroy, retrying in 1m. failed to get safe-to-destroy status: exit status 11'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/remove.go
 - id: rook-failed-convert-osd-id-integer
   says: 'failed to convert OSD id "{id}" to integer'
   lasts: true
@@ -64,7 +64,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch configmap osd-migration-config --type merge -p ''{"data":{"osdID":"<number>"}}''', if: 'with the number of the OSD that was moved last'}
   seen: 'failed to get last migrated OSD ID: failed to convert OSD id "osd.3" to integer.: strconv.Atoi: parsing "osd.3": invalid syntax'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/migrate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/migrate.go
 - id: rook-failed-get-osd-status
   says: 'failed to get osd status for osd {id}'
   lasts: true
@@ -73,7 +73,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-osd-{id}', if: 'if the number is right and Ceph has no osd.{id}'}
   seen: 'failed to get osd status for osd 7: not found osd.7 in OSDDump'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/remove.go
 - id: rook-failed-provision-replacement-destroyed-osd-device
   says: 'failed to provision replacement for destroyed osd.{id} on device "{device}"'
   lasts: true
@@ -81,7 +81,7 @@ messages:
   cure: 'Read the error that follows in this line, test the disk, and put in another one if it is faulty. Rook takes the good disk as a new OSD, perhaps with another number, and Ceph moves the data there by itself; nothing is lost.'
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'failed to provision replacement for destroyed osd.3 on device "/dev/sdb", skipping. the destroyed slot may not have survived the failure. exit status 1'
-  source: https://github.com/rook/rook/blob/master/pkg/daemon/ceph/osd/replace.go
+  source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/pkg/daemon/ceph/osd/replace.go
 - id: rook-failed-start-migration-due-unhealthy-osd-down-rook
   says: 'failed to start migration due to unhealthy PGs'
   if: ['Ceph health.checks.OSD_DOWN']
@@ -90,7 +90,7 @@ messages:
   cure: 'Bring the OSD back that ceph health detail names, or remove it if its disk is dead. The migration starts by itself once all PGs are active+clean.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'failed to start migration due to unhealthy PGs: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/migrate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/migrate.go
 - id: rook-failed-start-migration-due-unhealthy-osds-too-full
   says: 'failed to start migration due to unhealthy PGs'
   if: ['Ceph health.checks.PG_BACKFILL_FULL']
@@ -98,7 +98,7 @@ messages:
   means: 'the OSDs are too full to finish the last move of data, and Rook rebuilds no further OSD before'
   cure: 'Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then goes on by itself.'
   seen: 'failed to start migration due to unhealthy PGs: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/migrate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/migrate.go
 - id: rook-invalid-osd-id
   says: 'invalid OSD ID: {id}'
   in: [rook-ceph-purge-osd]
@@ -108,7 +108,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} delete job rook-ceph-purge-osd'}
   seen: 'invalid OSD ID: <OSD-IDs>. strconv.Atoi: parsing "<OSD-IDs>": invalid syntax'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/examples/osd-purge.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/osd-purge.yaml
 - id: rook-no-blank-device-available-yet-waiting-disk
   says: 'no blank device available yet, waiting for the disk(s) to be swapped'
   lasts: true
@@ -118,7 +118,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.storage does not select the new disk'}
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'cephosd: no blank device available yet, waiting for the disk(s) to be swapped to replace destroyed osd(s) [3]'
-  source: https://github.com/rook/rook/blob/master/design/ceph/osd-replacement.md
+  source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/design/ceph/osd-replacement.md
 - id: rook-no-ceph-crash-silence
   says: 'no ceph crash to silence'
   if: ['Ceph health.checks.RECENT_CRASH']
@@ -137,7 +137,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the OSD shall stay'}
   seen: 'not updating OSD 3 on node "worker-1". node no longer exists in the storage spec. if the user wishes to remove OSDs from the node, they must do so manually.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-osd-does-not-exist-tree
   says: 'OSD {id} does not exist in the osd tree'
   lasts: true
@@ -146,7 +146,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-{id} osd.rook.io/replace-'}
   seen: 'skipping OSD replacement request on deployment "rook-ceph-osd-3": OSD 3 does not exist in the osd tree'
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/cluster/osd/replace.go
+  source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/pkg/operator/ceph/cluster/osd/replace.go
 - id: rook-osd-healthy-cannot-removed-unless-down
   says: 'osd.{id} is healthy. It cannot be removed unless it is ''down'''
   means: the job that removes osd.{id} does nothing, because that OSD still runs
@@ -154,7 +154,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-{id} --replicas=0', if: 'if osd.{id} is the one that shall go'}
   seen: 'I | cephosd: osd.3 is healthy. It cannot be removed unless it is ''down'''
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/remove.go
 - id: rook-osd-host-report-same-physical-device
   says: 'OSD {id} and OSD {other} on host "{host}" report the same physical device(s) "{device}"'
   lasts: true
@@ -163,7 +163,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-{id} osd.rook.io/replace-'}
   seen: 'OSD 3 and OSD 4 on host "node1" report the same physical device(s) "sdb"; replacement requires an OSD that owns its whole data device (osdsPerDevice > 1 is not supported)'
-  source: https://github.com/rook/rook/blob/master/design/ceph/osd-replacement.md
+  source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/design/ceph/osd-replacement.md
 - id: rook-osd-not-ok-destroy-retrying
   says: 'osd.{id} is NOT ok to destroy, retrying'
   means: the job that removes osd.{id} waits, because some of its data have no other full copy yet
@@ -171,7 +171,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{id}'}
   seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/remove.go
 - id: rook-osd-not-ok-destroy-retrying-before-1-10-4
   says: 'osd.{id} is NOT be ok to destroy, retrying'
   releases: 'rook <1.10.4'
@@ -189,7 +189,7 @@ messages:
   means: 'the other OSDs are too full to take the data of osd.{id}'
   cure: 'Add OSDs before this one goes: put in the new disk first. The job goes on by itself once all PGs are active+clean.'
   seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/remove.go
 - id: rook-osd-not-ok-destroy-retrying-someone-set-flag
   says: 'osd.{id} is NOT ok to destroy, retrying'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
@@ -199,7 +199,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover', if: 'when the maintenance is over'}
   seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/remove.go
 - id: rook-osd-not-ok-destroy-retrying-someone-set-flag-nobackfill
   says: 'osd.{id} is NOT ok to destroy, retrying'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
@@ -209,7 +209,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill', if: 'when the maintenance is over'}
   seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/osd/remove.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/remove.go
 - id: rook-osd-pvc-backed-replacement-supports-host-based
   says: 'OSD {id} is PVC-backed{...}replacement supports host-based OSDs only'
   lasts: true
@@ -218,7 +218,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-{id} osd.rook.io/replace-'}
   seen: 'OSD 2 is PVC-backed (label "ceph.rook.io/pvc" present); replacement supports host-based OSDs only'
-  source: https://github.com/rook/rook/blob/master/design/ceph/osd-replacement.md
+  source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/design/ceph/osd-replacement.md
 - id: rook-previously-migrated-osd-not-recreated-yet-deferring
   says: 'previously migrated OSD is not recreated yet, deferring migration'
   lasts: true
@@ -226,7 +226,7 @@ messages:
   cure: 'Get the prepare job of its node or claim to finish: make room for a Pending pod, free a disk that is busy, or replace one with I/O errors; its log names any other reason. Its data is on the other OSDs meanwhile, so remove none of them. Rook then goes on by itself.'
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'op-osd: previously migrated OSD is not recreated yet, deferring migration of the next OSD'
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/cluster/osd/osd.go
+  source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-replace-osd-changing-blank-device-class-destroyed
   says: 'replace osd: changing blank device "{device}" device class "{new}" to destroyed OSD device class "{old}"'
   weak: true
@@ -236,14 +236,14 @@ messages:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush rm-device-class osd.<id>', if: 'if the OSD shall have the class {new}, which moves data'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush set-device-class {new} osd.<id>', if: 'and'}
   seen: 'replace osd: changing blank device "sdd" device class "ssd" to destroyed OSD device class "hdd" for osd.4'
-  source: https://github.com/rook/rook/blob/master/pkg/daemon/ceph/osd/replace.go
+  source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/pkg/daemon/ceph/osd/replace.go
 - id: rook-skipping-osd-replacement-because-pgs-not-healthy
   says: 'skipping OSD replacement because pgs are not healthy'
   weak: true
   means: 'Rook moves the OSDs to the other store one by one, and starts with the next one only when all placement groups are active+clean'
   cure: 'Wait for the recovery, or repair what "ceph health detail" names. Remove or wipe no OSD by hand meanwhile.'
   seen: 'W | op-osd: skipping OSD replacement because pgs are not healthy. PG status: "cluster is not fully clean. PGs: [{StateName:active+clean Count:120} {StateName:active+undersized+degraded Count:9}]"'
-  source: https://github.com/rook/rook/blob/release-1.15/pkg/operator/ceph/cluster/osd/replace.go
+  source: https://github.com/rook/rook/blob/v1.15.9/pkg/operator/ceph/cluster/osd/replace.go
 - id: rook-skipping-osd-replacement-because-pgs-not-healthy-before-1-16
   says: 'skipping OSD replacement because pgs are not healthy'
   releases: 'rook >=1.12, rook <1.16'
@@ -257,7 +257,7 @@ messages:
   means: 'the migration of the OSDs is confirmed with other words than Rook expects'
   cure: 'Write exactly yes-really-migrate-osds to spec.storage.migration.confirmation. Rook then makes the OSDs anew, one after the other, and each time waits until all PGs are active+clean; so begin only with a healthy cluster that can do without one OSD.'
   seen: 'The CephCluster "rook-ceph" is invalid: spec.storage.migration.confirmation: Invalid value: "yes": spec.storage.migration.confirmation in body should match ''^$|^yes-really-migrate-osds$'''
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Storage-Configuration/Advanced/ceph-osd-mgmt.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/ceph-osd-mgmt.md
 - id: rook-update-storetype
   says: 'to update storeType from "{store}" to ""'
   releases: 'rook >=1.16.0, rook <1.16.2'

@@ -7,7 +7,7 @@ messages:
   - {changes: 'kubectl label node <node> osd.rook.io/device-class-', if: 'to keep the class {class}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, to keep {label} and take deviceClass out of spec.storage'}
   seen: 'node "worker-1" has both CR device class "ssd" and node label "nvme" set; remove one to resolve the conflict'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-check-main-bdev-label-not-all-labels
   says: '_check_main_bdev_label not all labels read properly'
   in: [rook-ceph-osd]
@@ -27,14 +27,14 @@ messages:
   run:
   - {changes: 'kubectl label node <node> kubernetes.io/hostname={name} --overwrite', if: 'if the node only got a new name'}
   seen: 'failed to get OSD info: could not get the node for topology labels: could not find node "worker-3" by hostname label'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-failures-encountered-while-running-osds-nodes
   says: 'failures encountered while running osds on nodes in namespace'
   weak: true
   means: some OSDs could not be made or updated; the lines after it name each
   cure: Treat the first error that follows the colon; the operator tries all of them again after a while.
   seen: '2 failures encountered while running osds on nodes in namespace "rook-ceph". failed to update OSD 3'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-found-duplicate-location-values-labels
   says: 'Found duplicate location values with labels'
   weak: true
@@ -43,7 +43,7 @@ messages:
   run:
   - {changes: 'kubectl label node <node> <topology label>=<value> --overwrite', if: 'before OSDs are made on the node'}
   seen: 'W | osd-topology: Found duplicate location values with labels: map[fsn1:[topology.kubernetes.io/zone topology.kubernetes.io/region]]'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/topology/topology.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/topology/topology.go
 - id: rook-invalid-topology-label-empty-value-node
   says: 'invalid topology: label "{label}" has an empty value on node "{name}"'
   lasts: true
@@ -53,7 +53,7 @@ messages:
   - {changes: 'kubectl label node {name} {label}=<value> --overwrite', if: 'to give the label a value'}
   - {changes: 'kubectl label node {name} {label}-', if: 'instead, to remove it'}
   seen: 'skipping osd reconcile until topology node labels are corrected: topology conflict detected in new cluster: invalid topology: label "topology.kubernetes.io/zone" has an empty value on node "worker-2"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/topology/topology.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/topology/topology.go
 - id: rook-no-devices-scan-osd
   says: 'no devices to scan for OSD'
   in: [rook-ceph-osd]
@@ -63,7 +63,7 @@ messages:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when the node shows the disk again'}
   - {reads: 'lsblk', on: '{node}'}
   seen: 'no devices to scan for OSD 3'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/spec.go
 - id: rook-no-disk-found-osd-id
   says: 'no disk found with OSD ID'
   in: [rook-ceph-osd]
@@ -74,7 +74,7 @@ messages:
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'no disk found with OSD ID 3'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/spec.go
 - id: rook-no-valid-nodes-available-run-node-ready-fulfils
   says: 'no valid nodes available to run osds on nodes in namespace'
   if: ['CephCluster spec.placement.all.nodeAffinity', 'CephCluster no spec.placement.osd', 'CephCluster spec.storage.useAllNodes = true']
@@ -87,7 +87,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if they have taints'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: 'W | op-osd: no valid nodes available to run osds on nodes in namespace "rook-ceph"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/node.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-no-valid-nodes-available-run-osds-namespace
   says: 'no valid nodes available to run osds on nodes in namespace'
   means: no node passes the storage selection; the names in spec.storage.nodes, the node placement or taints exclude them all
@@ -96,7 +96,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'W | op-osd: no valid nodes available to run osds on nodes in namespace "rook-ceph"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/create.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/create.go
 - id: rook-no-valid-nodes-run-osds-namespace
   says: 'no valid nodes available to run osds on nodes in namespace'
   if: ['CephCluster spec.placement.osd.nodeAffinity', 'CephCluster spec.storage.useAllNodes = true']
@@ -109,7 +109,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if they have taints'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: 'W | op-osd: no valid nodes available to run osds on nodes in namespace "rook-ceph"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/node.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-node-did-not-resolve
   says: 'node "{name}" did not resolve'
   weak: true
@@ -119,14 +119,14 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the name in spec.storage.nodes is wrong'}
   seen: 'W | op-osd: node "worker-9" did not resolve'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/create.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/create.go
 - id: rook-node-name-not-found-osd-pod
   says: 'node name not found on the osd pod "{pod}"'
   means: 'the pod {pod} of this OSD has no node yet, so Rook does not know to which host the OSD belongs'
   cure: 'Give the pod a node: make room on one or lower the requests of the OSD, add a toleration for the taint to its placement in the CephCluster, or get its claim bound. Rook goes on when it runs.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'failed to get crushHostname of non-portable PVC "set1-data-0abcde": node name not found on the osd pod "rook-ceph-osd-prepare-set1-data-0abcde-x7k2p"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-nodes-available-node-did-not-match-pod-in-osd-0
   says: 'nodes are available: {count} node(s) didn''t match Pod''s node affinity/selector.'
   in: [rook-ceph-osd-0, rook-ceph-osd-1, rook-ceph-osd-2, rook-ceph-osd-3, rook-ceph-osd-4, rook-ceph-osd-5, rook-ceph-osd-6, rook-ceph-osd-7, rook-ceph-osd-8, rook-ceph-osd-9]
@@ -149,7 +149,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"useAllNodes":false}}}''', if: 'if the list names every node with OSDs'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"nodes":null}}}''', if: 'instead, to use all nodes'}
   seen: 'useAllNodes is TRUE, but nodes are specified. NODES in the cluster CR will be IGNORED unless useAllNodes is FALSE.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/create.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/create.go
 - id: rook-not-updating-osd-longer-exists-storage-spec
   says: 'not updating OSD {id} on node "{name}". node no longer exists in the storage spec'
   if: ['Node/{name} spec.taints']
@@ -161,7 +161,7 @@ messages:
   - {changes: 'kubectl taint node {name} <key>-', if: 'when what set the taint is finished'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it is there for good, to tolerate it in spec.placement.osd'}
   seen: 'not updating OSD 3 on node "worker-1". node no longer exists in the storage spec. if the user wishes to remove OSDs from the node, they must do so manually.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/k8sutil/node.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-only-one-data-devices-device-filter-path
   says: 'only one of --data-devices, --data-device-filter and --data-device-path-filter can be specified'
   lasts: true
@@ -170,7 +170,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'Error: only one of --data-devices, --data-device-filter and --data-device-path-filter can be specified'
-  source: https://github.com/rook/rook/blob/release-1.20/cmd/rook/ceph/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/cmd/rook/ceph/osd.go
 - id: rook-osd-belonging-different-ceph-cluster
   says: 'osd.{id}: "{uuid}" belonging to a different ceph cluster "{fsid}"'
   if: ['CephCluster spec.cleanupPolicy.wipeDevicesFromOtherClusters = true']
@@ -193,7 +193,7 @@ messages:
   cure: 'Give the pod a node: bring one back or add one in the zone that can reach its volume, or free memory there. Rook fills the zone in at its next turn.'
   look: ['Pods {ns} ceph-osd-id={id}']
   seen: 'failed to get topology affinity for osd 3. osd 3 is not assigned to a node, cannot detect topology affinity'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-pgs-not-healthy-update-osds-will-try
   says: 'PGs are not healthy to update OSDs, will try updating it again later'
   means: spec.upgradeOSDRequiresHealthyPGs is true, and some placement groups are not clean yet
@@ -202,7 +202,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"upgradeOSDRequiresHealthyPGs":false}}''', if: 'to let the usual ok-to-stop test decide'}
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized Count:12}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-task-lvs-blocked-more
   says: 'task lvs:{pid} blocked for more than'
   lasts: true
@@ -225,8 +225,8 @@ messages:
   - 'stderr: _aio_start io_setup(2) failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr'
   - 'bdev(0x56212de88700 /var/lib/ceph/osd/ceph-0//block) _aio_start io_setup(2) failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr'
   source:
-  - https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
-  - https://github.com/rook/rook/blob/master/Documentation/Troubleshooting/ceph-common-issues.md
+  - https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
+  - https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: rook-user-specified-valid-nodes-storage
   says: 'user has specified valid nodes for storage, but dataDirHostPath is empty'
   means: spec.dataDirHostPath of the CephCluster is empty, and OSDs on disks of nodes need it
@@ -234,4 +234,4 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}''', if: 'for a new cluster, or with three monitors or more in quorum (they restart with an empty folder, and the path can never change)'}
   seen: 'failed to provision OSDs on nodes. user has specified valid nodes for storage, but dataDirHostPath is empty. user must set CephCluster dataDirHostPath'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/create.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/create.go

@@ -86,7 +86,7 @@ messages:
   cure: 'Make sure that the former cluster is given up, then move the old content of dataDirHostPath away on this node; the next try of the pod succeeds. Leave the folders of mons that run now alone.'
   look: ['CephCluster spec.dataDirHostPath']
   seen: '-1 OSD::mkfs: ObjectStore::mkfs failed with error (17) File exists'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Troubleshooting/ceph-common-issues.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: rook-module-secret-failed-get-not-found
   says: 'in module "{module}" from secret "{secret}": failed to get secret{...}not found'
   lasts: true
@@ -96,7 +96,7 @@ messages:
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=<key>=<file>', if: 'with the value in a file'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, if the name is wrong'}
   seen: 'failed to get value for key "rgw_keystone_admin_password" in module "global" from secret "keystone": failed to get secret "keystone": secrets "keystone" not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-no-osds-available-device-class-allowdeviceclassupdate-rook-then
   says: 'no osds available for the device class "{class}"'
   if: ['CephCluster spec.storage.allowDeviceClassUpdate = true']
@@ -126,7 +126,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when the network of the node is repaired'}
   seen: 'OSD daemon exited with code 0, possibly due to OSD flapping. The OSD pod will sleep for 24 hours. Restart the pod manually once the flapping issue is fixed'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/spec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/spec.go
 - id: rook-osds-per-device-should-greater-than-0
   says: 'osds per device should be greater than 0'
   lasts: true
@@ -135,7 +135,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to parse device list: osds per device should be greater than 0 (0)'
-  source: https://github.com/rook/rook/blob/release-1.20/cmd/rook/ceph/osd.go
+  source: https://github.com/rook/rook/blob/v1.20.6/cmd/rook/ceph/osd.go
 - id: rook-pgs-not-healthy-update-osds
   says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.PG_DAMAGED.summary.message has inconsistent']
@@ -146,7 +146,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which copy is wrong'}
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-pgs-not-healthy-update-osds-ceph-cannot-place
   says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.PG_BACKFILL_FULL']
@@ -154,7 +154,7 @@ messages:
   means: 'Ceph cannot place the missing copies, as the OSDs meant for them are too full, and no OSD is updated before all PGs are clean'
   cure: 'Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then goes on by itself.'
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-pgs-not-healthy-update-osds-osd-down-lack
   says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.OSD_DOWN']
@@ -162,7 +162,7 @@ messages:
   cure: 'Bring the OSD that is down back: start or uncordon its node; after OOMKilled raise the memory limit in spec.resources.osd of the CephCluster; attach a missing disk again. If its disk is broken, let Ceph copy the data, and remove the OSD once all PGs are active+clean without it.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-pgs-not-healthy-update-osds-someone-set-flag
   says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
@@ -172,7 +172,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover', if: 'when the maintenance is over'}
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-pgs-not-healthy-update-osds-someone-set-flag-nobackfill
   says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
@@ -182,7 +182,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill', if: 'when the maintenance is over'}
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-pgs-not-healthy-update-osds-someone-set-flag-norebalance
   says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norebalance']
@@ -192,7 +192,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norebalance', if: 'when the maintenance is over'}
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-pgs-not-healthy-update-osds-statename-active
   says: 'PGs are not healthy to update OSDs{...}StateName:active+clean+snaptrim'
   releases: 'rook <1.18.8'
@@ -208,7 +208,7 @@ messages:
   means: 'the CephCluster asks for a kind of OSD store that Rook does not know, as filestore was'
   cure: 'Set spec.storage.store.type to bluestore, or remove it: bluestore is what Rook takes by itself.'
   seen: 'The CephCluster "rook-ceph" is invalid: spec.storage.store.type: Unsupported value: "filestore": supported values: "bluestore", "bluestore-rdr", ""'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Cluster/ceph-cluster-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: rook-unknown-field-spec-storage-directories
   says: 'unknown field "spec.storage.directories"'
   lasts: true
@@ -224,4 +224,4 @@ messages:
   cure: If no OSD was made yet, select empty disks in spec.storage of the CephCluster and restart the operator; the prepare jobs log why they skip a disk. If OSDs are down, bring back their nodes or disks, or raise spec.resources.osd after OOMKilled. The operator then goes on by itself.
   look: ['Pods {ns} app=rook-ceph-osd', 'Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'exec timeout waiting for process rbd to return. Sending interrupt signal to the process'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/util/exec/exec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/util/exec/exec.go

@@ -17,7 +17,7 @@ messages:
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   seen: 'failed to save command output to ConfigMap. failed to determine if ConfigMap rook-ceph-detect-version is preexisting. configmaps "rook-ceph-detect-version" is forbidden: User "system:serviceaccount:storage:rook-ceph-cmd-reporter" cannot get resource "configmaps" in API group "" in the namespace "storage"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/util/cmdreporter.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/util/cmdreporter.go
 - id: rook-invalid-parameters-forbidden-updates
   says: '"{class}" is invalid: parameters: Forbidden: updates to parameters are forbidden'
   lasts: true

@@ -17,7 +17,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool spec: both erasurecoded and replicated fields cannot be set at the same time'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/pool.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/pool.go
 - id: rook-both-replication-erasure-code-settings-cannot-specified
   says: 'both replication and erasure code settings cannot be specified'
   means: the pool has replicated and erasureCoded settings at once
@@ -26,7 +26,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: both replication and erasure code settings cannot be specified'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/validate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-cannot-unmarshal-number-into-go-struct-field-before-1-15-2
   says: 'cannot unmarshal number {number} into Go struct field stepSpec.rules.steps.num of type uint'
   releases: 'rook <1.15.2'
@@ -50,7 +50,7 @@ messages:
   means: the pool or rados namespace is being deleted, but volumes or snapshots still lie in it
   cure: 'Delete the PVCs, snapshots and PersistentVolumes that use it; the deletion then ends by itself. To keep the data, leave them: nothing is removed as long as they exist.'
   seen: 'pool "replicapool" contains images or snapshots and cannot be deleted'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/pool.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-create-erasure-profile-pool-exit-status-22
   says: 'failed to create erasure code profile for pool "{pool}"{...}exit status 22'
   if: ['Object spec.erasureCoded.algorithm != jerasure', 'Object spec.erasureCoded.algorithm != isa']
@@ -69,7 +69,7 @@ messages:
   means: 'erasureCoded of the pool has only one of two fields that belong together'
   cure: 'Set both crushNumFailureDomains and crushOSDsPerFailureDomain, so that their product is at least dataChunks plus codingChunks, or remove both.'
   seen: 'CephBlockPool.ceph.rook.io "ec-pool" is invalid: spec.erasureCoded: Invalid value: "object": crushNumFailureDomains and crushOSDsPerFailureDomain must be specified together'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-delete-snapshot-image-cephblockpool-exit-status-16
   says: 'failed to delete snapshot "{snapshot}" of image "{image}" in cephblockpool "{pool}": exit status 16'
   lasts: true
@@ -79,7 +79,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd children {pool}/{image}@{snapshot}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls {pool}/{image}'}
   seen: 'failed to delete snapshot "base" of image "golden" in cephblockpool "replicapool": exit status 16'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/image.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/image.go
 - id: rook-delete-unused-crush-rules-defaulting-true
   says: 'for ROOK_DELETE_UNUSED_CRUSH_RULES, defaulting to true'
   weak: true
@@ -90,7 +90,7 @@ messages:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_DELETE_UNUSED_CRUSH_RULES":"false"}}''', if: 'to keep unused rules'}
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_DELETE_UNUSED_CRUSH_RULES":"true"}}''', if: 'instead, to let Rook remove them'}
   seen: 'W | ceph-cluster-controller: invalid value "no" for ROOK_DELETE_UNUSED_CRUSH_RULES, defaulting to true. strconv.ParseBool: parsing "no": invalid syntax'
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-does-not-parse-keeping-original-crush-location
   says: 'does not parse, keeping original crush_location'
   in: [rook-ceph-osd]
@@ -111,7 +111,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a replicated CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool spec: either of erasurecoded or replicated fields should be set'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/pool.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/pool.go
 - id: rook-erasurecoded-needs-minimum-value
   says: erasurecoded.{part} needs minimum value of {least}
   lasts: true
@@ -121,7 +121,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool spec: erasurecoded.codingchunks needs minimum value of 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/pool.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/pool.go
 - id: rook-error-pool-size-replicasperfailuredomain
   says: error pool size is {size} and replicasPerFailureDomain is {per}, size must be greater
   lasts: true
@@ -132,7 +132,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: error pool size is 2 and replicasPerFailureDomain is 2, size must be greater'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/validate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-error-pool-size-requiresafereplicasize-true
   says: 'error pool size is {size} and requireSafeReplicaSize is true, must be false'
   means: 'the pool shall keep {size} copy, and requireSafeReplicaSize forbids that'
@@ -142,7 +142,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"requireSafeReplicaSize":false}}}''', if: 'instead, only if its data may be lost'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: error pool size is 1 and requireSafeReplicaSize is true, must be false'
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/pool/validate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-failed-create-crush-rule-exit-cluster-no-osd
   says: 'failed to create crush rule {rule}: exit status 22'
   if: ['Ceph no osdmap.num_osds']
@@ -161,7 +161,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"crushRoot":null}}''', if: 'for a CephBlockPool that shall use the root default'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'failed to create crush rule replicapool: exit status 2'
-  source: https://github.com/ceph/ceph/blob/main/src/crush/CrushWrapper.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/crush/CrushWrapper.cc
 - id: rook-failed-create-crush-rule-exit-status-22
   says: 'failed to create crush rule {rule}: exit status 22'
   means: 'Ceph refuses the CRUSH rule {rule}: no OSD has the deviceClass of the pool, or the cluster does not know its failureDomain'
@@ -172,7 +172,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush class ls'}
   seen: 'failed to create replicated crush rule "shared-replicated": failed to create crush rule shared-replicated: exit status 22'
-  source: https://github.com/ceph/ceph/blob/main/src/crush/CrushWrapper.cc
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/crush/CrushWrapper.cc
 - id: rook-failed-create-replicated-pool-exit-only-osds-cluster
   says: 'failed to create replicated pool {pool}. {...}exit status 34'
   unless: 'must be greater than 0'
@@ -182,7 +182,7 @@ messages:
   cure: 'Bring the missing OSDs up and in first: see which OSD pods do not run, or why the prepare jobs made no more OSDs. The operator then makes the pool by itself.'
   look: ['Pods {ns} app=rook-ceph-osd', 'Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'failed to create pool "store.rgw.log": failed to create replicated pool store.rgw.log. : exit status 34'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/pool.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-failed-create-replicated-pool-exit-status-34
   says:
   - 'failed to create replicated pool {pool}. {...}exit status 34'
@@ -202,14 +202,14 @@ messages:
   source:
   - https://github.com/canonical/microceph/issues/393
   - https://github.com/canonical/microceph/issues/393
-  - https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/nfs/nfs.go
+  - https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/nfs/nfs.go
 - id: rook-failed-delete-pool-exit-status-16
   says: 'failed to delete pool "{pool}"{...}exit status 16'
   lasts: true
   means: 'a filesystem or a cache tier still uses the pool {pool}'
   cure: 'See which filesystem names {pool}. Keep the pool while that filesystem has files in it. Once they were moved, take the pool out with ceph fs rm_data_pool; the deletion then goes on by itself.'
   seen: 'failed to delete pool "myfs-data1". : exit status 16'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/pool.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-failed-enabling-ceph-fs-first-data-pool
   says: 'failed enabling ceph fs "{fs}"'
   if: ['Object spec.dataPools.0.erasureCoded.dataChunks']
@@ -226,7 +226,7 @@ messages:
   means: 'an OSD is full, so the first entries of the new pool {pool} cannot be written'
   cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then goes on by itself.'
   seen: 'failed to configure pool "replicapool": failed to initialize pool "replicapool" for RBD use. : signal: interrupt'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/controller.go
 - id: rook-failed-initialize-pool-rbd-use-no-osd-up
   says: 'failed to initialize pool "{pool}" for RBD use'
   if: ['Ceph no osdmap.num_up_osds']
@@ -235,7 +235,7 @@ messages:
   cure: If no OSD was made yet, select empty disks in spec.storage of the CephCluster and restart the operator; the prepare jobs log why they skip a disk. If OSDs are down, bring back their nodes or disks, or raise spec.resources.osd after OOMKilled. The operator then goes on by itself.
   look: ['Pods {ns} app=rook-ceph-osd', 'Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'failed to configure pool "replicapool": failed to initialize pool "replicapool" for RBD use. : signal: interrupt'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/controller.go
 - id: rook-failed-initialize-pool-rbd-use-placement-groups-new
   says: 'failed to initialize pool "{pool}" for RBD use'
   if: ['Ceph health.checks.PG_AVAILABILITY']
@@ -246,7 +246,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"failureDomain":"osd","enableCrushUpdates":true}}''', if: 'only on a test cluster'}
   seen: 'failed to configure pool "replicapool": failed to initialize pool "replicapool" for RBD use. : signal: interrupt'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/controller.go
 - id: rook-failed-move-image-trash-cephblockpool
   says: 'failed to move image "{image}" to trash in cephblockpool'
   releases: 'rook >=1.14.1, rook <1.17.5'
@@ -277,7 +277,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'failed to set property "compresion_mode" to pool "replicapool" to "aggressive". failed to set pool property "compresion_mode" on pool "replicapool". : exit status 22'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/pool.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-failed-validate-pool-spec-unknown-compression-mode
   says: 'failed to validate pool spec unknown compression mode "{mode}"'
   lasts: true
@@ -287,7 +287,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"compression_mode":"<mode>"}}}''', if: 'for a CephBlockPool, with none, passive, aggressive or force'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: failed to validate pool spec unknown compression mode "zstd"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/validate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-failure-subfailure-domain-cannot-identical
   says: 'failure and subfailure domain{...}cannot be identical'
   means: failureDomain and replicated.subFailureDomain of the pool name the same level
@@ -297,13 +297,13 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: failure and subfailure domain cannot be identical'
-  source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/pool/validate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-fetch-ceph-blockpool-cannot-create-rados-namespace
   says: 'failed to fetch ceph blockpool "{pool}", cannot create rados namespace'
   means: the CephBlockPool {pool} that the CephBlockPoolRadosNamespace names does not exist or is not ready
   cure: Make the CephBlockPool {pool}, or recreate the rados namespace with the right spec.blockPoolName, which cannot be changed later.
   seen: 'failed to fetch ceph blockpool "replicapool", cannot create rados namespace "ns-a"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/radosnamespace/controller.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/radosnamespace/controller.go
 - id: rook-invalid-start-time
   says: 'Invalid start time {time}:'
   lasts: true
@@ -314,7 +314,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a CephFilesystem'}
   seen: 'failed to enable snapshot scheduling for pool "mirroredpool": Error EINVAL: Invalid start time 2pm: Invalid isoformat string'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/CRDs/Block-Storage/ceph-block-pool-crd.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Block-Storage/ceph-block-pool-crd.md
 - id: rook-invalid-topology-value-appears-under-both
   says: 'invalid topology: value "{value}" appears under both'
   releases: 'rook >=1.18'
@@ -323,7 +323,7 @@ messages:
   run:
   - {changes: 'kubectl label nodes -l <label>={value} <label>=<new value> --overwrite', if: 'for the label that no running OSD uses'}
   seen: 'topology conflict detected in new cluster: invalid topology: value "dc1" appears under both "topology.kubernetes.io/zone" and "topology.rook.io/datacenter"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/topology/topology.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/topology/topology.go
 - id: rook-invalid-update-blockpool-name-cannot-changed
   says: 'invalid update: blockpool name cannot be changed'
   releases: 'rook <1.13'
@@ -368,7 +368,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"quotas":{"maxSize":"<size>"}}}''', if: 'for a CephBlockPool, with a size such as 10Gi'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'maxSize quota incorrectly formatted for pool "replicapool", valid units include k, M, G, T, P, E, Ki, Mi, Gi, Ti, Pi, Ei'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/pool.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-must-factor-replica-count
   says: 'must be a factor of the replica count'
   means: replicated.size of the pool cannot be divided by replicasPerFailureDomain
@@ -378,7 +378,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'error replicasPerFailureDomain is 2 must be a factor of the replica count 3'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/validate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-no-osds-available-device-class
   says: 'no osds available for the device class "{class}"'
   means: the pool asks for OSDs of the device class {class}, and there are none
@@ -389,7 +389,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush class ls'}
   seen: 'failed to validate primary device class "nvme": no osds available for the device class "nvme"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/validate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-osd-not-ok-destroy-retrying-pool-keeps-only
   says: 'osd.{id} is NOT ok to destroy, retrying'
   if: ['Ceph health.checks.POOL_NO_REDUNDANCY']
@@ -429,7 +429,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls {pool}/{namespace}'}
   seen: 'pool replicapool/tenant-a contains 4 images and 1 snapshots'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/radosnamespace.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/radosnamespace.go
 - id: rook-pool-type-not-defined-replicated-erasure-coded
   says: pool "{pool}" type is not defined as replicated or erasure coded
   lasts: true
@@ -438,7 +438,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'to set replicated.size or erasureCoded in the resource that makes the pool'}
   seen: 'failed to create metadata pools: failed to create pool "test1.rgw.control": pool "test1.rgw.control" type is not defined as replicated or erasure coded'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/pool.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-provided-pool-does-not-exist-before-1-16-3
   says:
   - 'The provided pool, '''', does not exist'
@@ -481,7 +481,7 @@ messages:
   means: 'quotas.maxSize of the pool is no size that Rook can read'
   cure: 'Write it as a number with a unit of one or two letters, like 10Gi or 500G, without B and without a space.'
   seen: 'CephBlockPool.ceph.rook.io "replicapool" is invalid: spec.quotas.maxSize: Invalid value: "10GB": spec.quotas.maxSize in body should match ''^[0-9]+[\.]?[0-9]*([KMGTPE]i|[kMGTPE])?$'''
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-radosnamespace-reconcile-ceph-block-pool-rados
   says: 'radosnamespace.(*ReconcileCephBlockPoolRadosNamespace)'
   releases: 'rook >=1.17.0, rook <1.18.7'
@@ -531,7 +531,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":{"stripeUnit":"<size>"}}}''', if: 'for a CephBlockPool, with a size such as 4Ki or 16Ki'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'erasure-coded stripeUnit "100m" cannot be represented as a byte stripe for Ceph'
-  source: https://github.com/rook/rook/blob/master/pkg/daemon/ceph/client/erasure-code-profile.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/erasure-code-profile.go
 - id: rook-successfully-blocklisted-client-ip-pool
   says: 'successfully blocklisted client IP "{ip}" in pool "{pool}"'
   releases: 'rook >=1.17.5, rook <1.18.3'
@@ -550,7 +550,7 @@ messages:
   run:
   - {changes: 'kubectl label node <node> {label}=<zone>-{value} --overwrite', if: 'for each node without OSDs that shares the value'}
   seen: 'skipping osd reconcile until topology node labels are corrected: topology conflict detected in new cluster: invalid topology: "topology.rook.io/rack" value "rack1" appears under both "zone-a" and "zone-b"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/topology/topology.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/topology/topology.go
 - id: rook-unable-update-crush-location-22-invalid-argument
   says: 'unable to update_crush_location: (22) Invalid argument'
   in: [rook-ceph-osd]
@@ -583,7 +583,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"crushRoot":null}}''', if: 'for a CephBlockPool that shall use the root default'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: unrecognized crush root ssd'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/validate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-unrecognized-crush-sub-domain
   says: 'unrecognized crush sub domain {name}'
   lasts: true
@@ -593,7 +593,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"subFailureDomain":"<kind>"}}}''', if: 'for a CephBlockPool, with host, rack or another kind'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: unrecognized crush sub domain server'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/validate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-unrecognized-failure-domain
   says: 'unrecognized failure domain'
   means: failureDomain of the pool is a word that the CRUSH map does not know as a kind of place
@@ -603,7 +603,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"failureDomain":"<kind>"}}''', if: 'for a CephBlockPool, with host, rack, zone or another kind'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: unrecognized failure domain node'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/validate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-update-crush-location-22-invalid-argument
   says: 'update_crush_location: (22) Invalid argument'
   in: [rook-ceph-osd]
@@ -637,7 +637,7 @@ messages:
   means: 'an OSD is full, so the pool takes no writes, and the command rbd hangs'
   cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then goes on by itself.'
   seen: 'exec timeout waiting for process rbd to return. Sending interrupt signal to the process'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/util/exec/exec.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/util/exec/exec.go
 - id: rook-watching-current-namespace-ceph-crs
   says: 'watching the current namespace "{watched}" for Ceph CRs'
   in: [rook-ceph-operator]

@@ -8,7 +8,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} label deployment -l app=rook-ceph-mon ceph.rook.io/do-not-reconcile-', if: 'when the maintenance is over'}
   seen: 'failed to configure stretch arbiter: arbiter not specified for the stretch cluster'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-cannot-configure-stretch-cluster-more-than-2
   says: 'cannot configure stretch cluster with more than 2 failure domains'
   means: OSDs were found in more than two zones, so a node with disks stands in the arbiter zone or has a wrong zone label
@@ -18,7 +18,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to take the nodes of the arbiter zone out of spec.storage'}
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone> --overwrite', if: 'if a node without OSDs has a wrong zone'}
   seen: 'failed to configure stretch cluster: cannot configure stretch cluster with more than 2 failure domains, and found 3 of type "zone"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-creating-new-crush-rule-changed
   says: 'creating a new crush rule for changed'
   if: ['CephCluster spec.mon.stretchCluster']
@@ -47,7 +47,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":null,"replicated":{"size":4}}}''', if: 'for a CephBlockPool that was never made'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "ecpool" spec: erasure coded pools are not supported in stretch clusters'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/validate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-expecting-exactly-three-zones-stretch-cluster
   says: 'expecting exactly three zones for the stretch cluster'
   means: spec.mon.stretchCluster.zones does not have three entries, two for data and one for the arbiter
@@ -56,7 +56,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to perform validation before cluster creation: expecting exactly three zones for the stretch cluster, but found 2'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-expecting-find-exactly-one-arbiter-zone
   says: 'expecting to find exactly one arbiter zone'
   means: none or several entries of spec.mon.stretchCluster.zones have arbiter true
@@ -65,7 +65,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to perform validation before cluster creation: expecting to find exactly one arbiter zone, but found 0'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-failed-find-two-failure-domains-crush-map
   says: 'failed to find two failure domains "{domain}" in the CRUSH map'
   lasts: true
@@ -75,7 +75,7 @@ messages:
   run:
   - {changes: 'kubectl label node <node> <failure domain label>=<zone>', if: 'for each node of a data zone that lacks the label'}
   seen: 'failed to configure stretch arbiter: failed to find two failure domains "zone" in the CRUSH map: context deadline exceeded'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-failed-schedule-canary-pod-each-zone-stretch
   says: 'failed to schedule canary pod(s)'
   if: ['CephCluster spec.mon.stretchCluster.zones.*.name']
@@ -87,7 +87,7 @@ messages:
   - {changes: 'kubectl label node <node> <failure domain label>=<zone>', if: 'if a node lacks its zone'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to add tolerations to spec.placement.mon and arbiter'}
   seen: 'failed to schedule monitor: failed to schedule canary pod(s)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-found-failure-domains-different-weights
   says: 'found failure domains that have different weights'
   lasts: true
@@ -103,7 +103,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":5}}}'''}
   fix: ['CephCluster spec.mon.count = 5']
   seen: 'failed to perform validation before cluster creation: invalid number of mons 4 for a stretch cluster, expecting 5 (recommended) or 3 (minimal)'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-missing-zone-name-stretch-cluster
   says: 'missing zone name for the stretch cluster'
   lasts: true
@@ -113,7 +113,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to perform validation before cluster creation: missing zone name for the stretch cluster'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-module-devicehealth-failed
   says: 'Module ''devicehealth'' has failed'
   if: ['CephCluster spec.mon.stretchCluster']
@@ -156,7 +156,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":4}}}''', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: pools in a stretch cluster must have replication size 4'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/pool/validate.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-refusing-failover-arbiter-mon-stretched-cluster
   says: 'refusing to failover arbiter mon "{mon}" on a stretched cluster'
   releases: 'rook <1.15.6'
@@ -178,7 +178,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the zones are wrong there'}
   - {changes: 'kubectl label node <node> <failure domain label>=<zone> --overwrite', if: 'if the node of the arbiter has a wrong zone'}
   seen: 'failed to set new mon tiebreaker: failed to set new mon tiebreaker "f": exit status 22'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/mon.go
 - id: rook-stretch-clusters-minimum-ceph-version
   says: 'stretch clusters minimum ceph version is "{least} {name}"'
   lasts: true
@@ -188,7 +188,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with {least} or a later release that this Rook supports'}
   seen: 'stretch clusters minimum ceph version is "16.2.0-5 pacific", but is running 15.2.17-0 octopus'
-  source: https://github.com/rook/rook/blob/release-1.12/pkg/operator/ceph/cluster/cluster.go
+  source: https://github.com/rook/rook/blob/v1.12.11/pkg/operator/ceph/cluster/cluster.go
 - id: rook-stretch-mode-failed-enabled-exit-status-22
   says: 'stretch mode failed to be enabled{...}exit status 22'
   lasts: true
@@ -199,14 +199,14 @@ messages:
   - {changes: 'kubectl label node <node> <failure domain label>=<zone> --overwrite', if: 'for each node in a wrong zone'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment rook-ceph-osd-<id>', if: 'then, for one of its OSDs after the other'}
   seen: 'failed to configure stretch arbiter: stretch mode failed to be enabled. : exit status 22'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/mon.go
 - id: rook-stretchcluster-zones-must-equal-3
   says: 'stretchCluster zones must be equal to 3'
   lasts: true
   means: 'spec.mon.stretchCluster.zones does not have three entries: two for data and one for the arbiter'
   cure: 'List exactly three zones there and mark one of them with arbiter: true. A cluster with three full zones is no stretch cluster: use spec.mon.zones for it.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.mon: Invalid value: "object": stretchCluster zones must be equal to 3'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/apis/ceph.rook.io/v1/types.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-wait-mgr-pool-created-before-setting-stretch
   says: 'failed to wait for .mgr pool to be created before setting the stretch tiebreaker'
   lasts: true
@@ -222,7 +222,7 @@ messages:
   cure: 'See which OSD pod does not run, and repair it, or remove that OSD for good. Rook then goes on by itself.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'I | op-mon: waiting for all OSD pods to be in running state'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-zone-not-available-assign-new-mon
   says: 'A zone is not available to assign a new mon'
   means: every zone in spec.mon.zones or spec.mon.stretchCluster.zones already has its mons, so the new mon finds no zone
@@ -231,7 +231,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to add a zone to spec.mon.zones'}
   seen: 'failed to start new mon: zone not available: A zone is not available to assign a new mon'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/mon/mon.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-zone-not-found-mon
   says: 'zone not found on mon "{mon}"'
   lasts: true

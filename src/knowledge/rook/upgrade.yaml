@@ -20,7 +20,7 @@ messages:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: 'failed to wait for ceph-nfs-controller caches to sync: timed out waiting for cache to be synced for Kind *v1.CephNFS'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Upgrade/rook-upgrade.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Upgrade/rook-upgrade.md
 - id: rook-ceph-not-healthy-but-skipupgradechecks-set-forcing
   says: 'ceph is not healthy but SkipUpgradeChecks is set, forcing upgrade'
   weak: true
@@ -29,7 +29,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'when the errors are repaired'}
   seen: 'W | ceph-cluster-controller: ceph is not healthy but SkipUpgradeChecks is set, forcing upgrade.'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-ceph-version-job-returned-failure-retcode
   says: 'ceph version job returned failure with retcode'
   means: the image in spec.cephVersion.image started, but "ceph --version" fails in it, so it is no Ceph image or one for another processor type
@@ -38,7 +38,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a release that is not older than the one that runs'}
   seen: 'failed the ceph version check: ceph version job returned failure with retcode 127. stdout: . stderr: ceph: command not found'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-failed-complete-ceph-version-job
   says: 'failed to complete ceph version job'
   weak: true
@@ -46,7 +46,7 @@ messages:
   cure: If the image is not pulled, correct spec.cephVersion.image of the CephCluster. If the pod is Pending, correct spec.placement.mon, which this Job uses too. If it is stuck in ContainerCreating, repair the pod network of its node. The operator then starts the Job again by itself.
   look: ['Pods {ns} app=rook-ceph-detect-version', 'CephCluster spec.cephVersion.image']
   seen: 'failed to reconcile CephCluster "rook-ceph/rook-ceph". failed the ceph version check: failed to complete ceph version job: context canceled'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-failed-disallow-pre-osds-enable-all-new
   says: 'failed to disallow pre-{release} osds and enable all new'
   if: ['Ceph health.checks.OSD_UPGRADE_FINISHED']
@@ -57,7 +57,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon remove <monitor>', if: 'only for a monitor that is gone for good'}
   seen: 'failed to enable new osd functionality. failed to disallow pre-squid osds and enable all new squid-only functionality: exit status 1'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/daemon/ceph/client/upgrade.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/upgrade.go
 - id: rook-failed-extract-ceph-version
   says: 'failed to extract ceph version'
   weak: true
@@ -68,7 +68,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a release that is not older than the one that runs'}
   seen: 'failed the ceph version check: failed to detect ceph image version: failed to extract ceph version: failed to parse version from: ""'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-lower-than-running-cluster-version-downgrading-not-supported
   says: 'is lower than the running cluster version {running} {name}, downgrading is not supported'
   means: spec.cephVersion.image names an older Ceph release than the one that runs, and Ceph cannot go back to an older major release
@@ -77,7 +77,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'at once, with the release that runs, which is {running}'}
   seen: 'image spec version 18.2.4-0 reef is lower than the running cluster version 19.2.1-0 squid, downgrading is not supported'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-mapping-key-cephversion-already-defined
   says: 'mapping key "cephVersion" already defined'
   lasts: true
@@ -85,7 +85,7 @@ messages:
   cure: 'Move the image to cephImage.repository and cephImage.tag in the chart values, and remove cephVersion from cephClusterSpec. Set the tag to the release that runs: the default of the chart can be a newer major release, and Ceph cannot go back.'
   look: ['CephCluster spec.cephVersion.image']
   seen: 'error while running post render on files: yaml: unmarshal errors: line 24: mapping key "cephVersion" already defined at line 14'
-  source: https://github.com/rook/rook/blob/release-1.20/deploy/charts/rook-ceph-cluster/templates/cephcluster.yaml
+  source: https://github.com/rook/rook/blob/v1.20.6/deploy/charts/rook-ceph-cluster/templates/cephcluster.yaml
 - id: rook-no-matches-kind-version-ceph-rook
   says: 'no matches for kind "{kind}" in version "ceph.rook.io/v1"'
   means: the CRD of {kind} is missing or older than the operator
@@ -94,7 +94,7 @@ messages:
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   seen: 'failed to get informer from cache: no matches for kind "CephObjectStoreAccount" in version "ceph.rook.io/v1"'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Upgrade/rook-upgrade.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Upgrade/rook-upgrade.md
 - id: rook-not-healthy-refusing-upgrade-either-fix-health
   says: 'is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks'
   means: Ceph reports HEALTH_ERR or does not answer, and Rook starts no upgrade of Ceph in that state
@@ -103,7 +103,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'only if the error has nothing to do with mons, OSDs or placement groups'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the upgrade'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-not-ok-stop-try-updating-again-later
   says: 'is not ok-to-stop. will try updating it again later'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
@@ -113,7 +113,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover', if: 'when the maintenance is over'}
   seen: 'OSD 3 is not ok-to-stop. will try updating it again later'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-not-ok-stop-will-try-all-osds-node
   says: 'is not ok-to-stop. will try updating it again later'
   if: ['CephCluster spec.storage.nodes.0.name', 'CephCluster no spec.storage.nodes.1.name', 'CephCluster no spec.storage.useAllNodes', 'CephCluster no spec.storage.storageClassDeviceSets']
@@ -133,7 +133,7 @@ messages:
   means: 'Ceph cannot place missing copies, as the OSDs meant for them are too full, and the copies that are left may not stop'
   cure: 'Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then goes on by itself.'
   seen: 'OSD 3 is not ok-to-stop. will try updating it again later'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-not-ok-stop-will-try-osd-down-already
   says: 'is not ok-to-stop. will try updating it again'
   if: ['Ceph health.checks.OSD_DOWN', 'Ceph no health.checks.POOL_NO_REDUNDANCY']
@@ -141,7 +141,7 @@ messages:
   cure: 'Bring the OSD that is down back first, or let Ceph restore its copies elsewhere. The update goes on by itself when all placement groups are active+clean.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'I | op-osd: OSD 3 is not ok-to-stop. will try updating it again later'
-  source: 'https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go'
+  source: 'https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go'
 - id: rook-not-ok-stop-will-try-someone-set-flag
   says: 'is not ok-to-stop. will try updating it again later'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
@@ -151,7 +151,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill', if: 'when the maintenance is over'}
   seen: 'OSD 3 is not ok-to-stop. will try updating it again later'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-not-ok-stop-will-try-updating-again
   says: 'is not ok-to-stop. will try updating it again later'
   if: ['Ceph health.checks.POOL_NO_REDUNDANCY']
@@ -164,14 +164,14 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'instead, if the data may be away for a moment'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the update'}
   seen: 'I | op-osd: OSD 3 is not ok-to-stop. will try updating it again later'
-  source: 'https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go'
+  source: 'https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go'
 - id: rook-osd-not-ok-stop-will-try-updating
   says: 'OSD {id} is not ok-to-stop. will try updating it again later'
   means: stopping osd.{id} now would make data unavailable, so its update waits
   cure: 'Bring OSDs that are down back and wait until the placement groups are active+clean; then it goes on by itself. If a pool has size 1 or min_size equal to its size, no OSD is ever ok to stop: correct the pool.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'I | op-osd: OSD 3 is not ok-to-stop. will try updating it again later'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/osd/update.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-rbac-clusterrole-authorization-not-found
   says: 'RBAC: clusterrole.rbac.authorization.k8s.io "{role}" not found'
   lasts: true
@@ -191,7 +191,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg <pg> query', if: 'to see which OSDs might have the objects'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: rook-refusing-upgrade-either-fix-health
   says: 'refusing to upgrade. Either fix the health'
   if: ['Ceph health.checks.PG_DAMAGED']
@@ -202,7 +202,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which copy is wrong'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: rook-refusing-upgrade-either-fix-health-ceph-cannot-finish
   says: 'refusing to upgrade. Either fix the health issue'
   if: ['Ceph health.checks.PG_RECOVERY_FULL']
@@ -210,7 +210,7 @@ messages:
   means: 'Ceph cannot finish a recovery, as the OSDs that it needs are full, and Rook starts no upgrade in that state'
   cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. Take out no OSD meanwhile.'
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-refusing-upgrade-either-fix-health-daemons-more
   says: 'refusing to upgrade. Either fix the health issue'
   if: ['Ceph health.checks.DAEMON_OLD_VERSION.severity = HEALTH_ERR']
@@ -221,7 +221,7 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'only if nothing else is wrong'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'when all daemons run one release'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-refusing-upgrade-either-fix-health-disk-below-data
   says: 'refusing to upgrade. Either fix the health issue'
   if: ['Ceph health.checks.MON_DISK_CRIT']
@@ -229,7 +229,7 @@ messages:
   means: 'the disk below the data of a monitor is almost full, and Rook starts no upgrade in that state'
   cure: 'Make room on the node of that monitor below dataDirHostPath (/var/lib/rook): old logs, crash reports and container images. Never delete files in the folder store.db. If store.db itself has grown to many GB, bring the PGs to active+clean first; it shrinks afterwards.'
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-refusing-upgrade-either-fix-health-issue
   says: 'refusing to upgrade. Either fix the health issue'
   if: ['Ceph health.checks.OSD_FULL']
@@ -237,7 +237,7 @@ messages:
   means: 'an OSD is full, so Ceph accepts no more writes, and Rook starts no upgrade in that state'
   cure: 'Make room first, by more OSDs or by deleting data that nobody needs; the upgrade starts afterwards. Do not force it now.'
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
-  source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: rook-refusing-upgrade-either-fix-health-limits-nearfull-backfillfull
   says: 'refusing to upgrade. Either fix the health issue'
   if: ['Ceph health.checks.OSD_OUT_OF_ORDER_FULL']
@@ -250,7 +250,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-backfillfull-ratio 0.9', if: 'and'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-nearfull-ratio 0.85', if: 'and'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-refusing-upgrade-either-fix-health-metadata-filesystem-damaged
   says: 'refusing to upgrade. Either fix the health issue'
   if: ['Ceph health.checks.MDS_DAMAGE.summary.message has metadata']
@@ -261,7 +261,7 @@ messages:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start <path> recursive,repair', if: 'when the files that can be read are copied, for each damaged directory'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 damage ls'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-refusing-upgrade-either-fix-health-monitors-run-new
   says: 'refusing to upgrade. Either fix the health issue'
   if: ['Ceph health.checks.AUTH_INSECURE_SERVICE_KEY_TYPE']
@@ -285,7 +285,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'before any repair, with the damaged rank, and then copy the file out of the toolbox'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-results-configmap-rook-ceph-detect-version-timed
   says: 'results ConfigMap rook-ceph-detect-version. timed out waiting for results ConfigMap'
   weak: true
@@ -295,7 +295,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the image or spec.placement.mon is wrong'}
   seen: 'failed the ceph version check: failed to complete ceph version job: failed to run CmdReporter rook-ceph-detect-version successfully. failed waiting for results ConfigMap rook-ceph-detect-version. timed out waiting for results ConfigMap'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-run-image-must-specified
   says: 'run image [] must be specified'
   lasts: true
@@ -305,7 +305,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'with the image that the daemons run now'}
   seen: 'failed the ceph version check: failed to complete ceph version job: rook image [docker.io/rook/ceph:v1.19.0] and run image [] must be specified'
-  source: https://github.com/rook/rook/blob/master/pkg/operator/k8sutil/cmdreporter/cmdreporter.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/cmdreporter/cmdreporter.go
 - id: rook-spec-cephversion-imagepullpolicy-body-must-type
   says: 'spec.cephVersion.imagePullPolicy in body must be of type string'
   releases: 'rook >=1.19, rook <1.19.1'
@@ -333,7 +333,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"allowUnsupported":false}}}''', if: 'when Rook is upgraded to a release that supports this Ceph'}
   seen: 'W | ceph-cluster-controller: unsupported ceph version detected: "21.0.0-0 umbrella", pursuing'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-upgrade-orchestration-completed-but-somehow-we-still
   says: 'upgrade orchestration completed but somehow we still have more than one Ceph version running'
   means: the upgrade ended, but some daemons still run the former Ceph release
@@ -342,7 +342,7 @@ messages:
   - {changes: 'kubectl -n {ns} label deployment -l ceph.rook.io/do-not-reconcile ceph.rook.io/do-not-reconcile-', if: 'when no repair by hand goes on'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: 'upgrade orchestration completed but somehow we still have more than one Ceph version running. map[ceph version 18.2.4 (abc) reef (stable):1 ceph version 19.2.1 (def) squid (stable):9]:'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-user-system-serviceaccount-rook-ceph
   says: 'User "system:serviceaccount:{namespace}:rook-ceph-{account}" cannot'
   means: the rights of rook-ceph-{account} are older than the operator, or name another namespace
@@ -351,7 +351,7 @@ messages:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: 'deployments.apps is forbidden: User "system:serviceaccount:rook-ceph:rook-ceph-system" cannot list resource "deployments" in API group "apps" at the cluster scope'
-  source: https://github.com/rook/rook/blob/release-1.20/Documentation/Upgrade/rook-upgrade.md
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Upgrade/rook-upgrade.md
 - id: rook-version-does-not-meet-minimum
   says: 'the version does not meet the minimum version "{min} {name}"'
   means: the Ceph image of the CephCluster is older than this release of Rook accepts
@@ -360,7 +360,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'if no daemon runs a release before {min}, with {min} or later'}
   seen: 'failed the ceph version check: the version does not meet the minimum version "19.2.0-0 squid"'
-  source: https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/cluster/version.go
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-waiting-ceph-monitors-upgrade-finish
   says: 'waiting for ceph monitors upgrade to finish.'
   if: ['Ceph health.checks.MON_DOWN']
@@ -370,4 +370,4 @@ messages:
   run:
   - {changes: 'kubectl uncordon <node of the mon>', if: 'if its node is cordoned and the maintenance is over'}
   seen: 'waiting for ceph monitors upgrade to finish. current version: 18.2.4-0 reef. expected version: 19.2.1-0 squid. will reconcile again in 1m0s'
-  source: 'https://github.com/rook/rook/blob/release-1.20/pkg/operator/ceph/controller/version.go'
+  source: 'https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go'
