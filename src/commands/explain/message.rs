@@ -124,9 +124,7 @@ fn human(explanation: &Explanation, lang: Lang, width: usize) -> String {
         notes(fact).iter().for_each(|note| paragraph("  ", Ink::Dim, note));
         paragraph("  ", Ink::Plain, &fact.meaning);
         paragraph("  → ", Ink::Plain, &fact.fix);
-        fact.commands
-            .iter()
-            .for_each(|command| page.line("    ", Ink::Command, &clean(command, usize::from(u16::MAX))));
+        fact.commands.iter().for_each(|command| page.line("    ", Ink::Command, &clean(command, MAX_LENGTH)));
         page.line("  ", Ink::Dim, &clean(fact.source, COMMAND));
     }
     page.finish()
