@@ -25,7 +25,7 @@ pub(crate) use daemons::of_crashes;
 pub(crate) use definite::{is_blocked, is_definite};
 pub(crate) use events::of_event;
 pub(crate) use onset::predates;
-pub(crate) use operator_log::OperatorLog;
+pub(crate) use operator_log::{OperatorLog, failed_resource, shape};
 
 /// The operator checks Ceph every minute, and retries most reconciles within this time.
 const CATCHES_UP: SignedDuration = SignedDuration::from_mins(5);
@@ -78,11 +78,11 @@ fn of_evidence(facts: &Facts<'_>, evidence: &Evidence) -> Result<Activity, Gap> 
         Source::Log { ns, pod, container } if container == operator_log::CONTAINER => {
             OperatorLog::new(facts, facts.log(ns, pod, container)?).activity(facts, &evidence.excerpt, at)
         }
-        Source::Event { kind, name } if kind.starts_with("Ceph") => {
+        Source::Event { kind, name, .. } if kind.starts_with("Ceph") => {
             events::of_reconcile_error(facts, kind, name, &evidence.excerpt, at)
         }
         // The operator rewrites the status only at its next check or reconcile.
-        Source::Object { kind } if kind.starts_with("Ceph") && evidence.field.starts_with("status.") => {
+        Source::Object { kind, .. } if kind.starts_with("Ceph") && evidence.field.starts_with("status.") => {
             of_error(facts, &evidence.excerpt, at)
         }
         _ => Ok(Activity::Current),

@@ -17,7 +17,7 @@ use ground::{Ground, Meeting};
 use parts::{Part, Pods};
 
 use crate::check::outcome::{Outcome, Placed};
-use crate::check::{Lack, ObjectRef, named};
+use crate::check::{Evidence, Lack, ObjectRef};
 use crate::facts::Facts;
 use crate::lang::{Text, phrase};
 use crate::say;
@@ -25,9 +25,14 @@ use crate::state::{Reach, State};
 
 /// Draws the links from each finding to its nearest causes. Reads nothing: what the checks read is enough.
 pub fn link(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome]) {
+    link_with(facts, findings, outcomes, &[]);
+}
+
+/// The same, where `cited` has further evidence for each finding: it may name the object that the finding waits for.
+pub(crate) fn link_with(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], cited: &[Vec<Evidence>]) {
     let pods = Pods::at_hand(facts);
     let found: Vec<Found> = {
-        let ground = Ground::new(facts, findings, outcomes);
+        let ground = Ground::new(facts, findings, outcomes, cited);
         (0..findings.len()).map(|effect| search(&ground, &pods, effect)).collect()
     };
     let causes = nearest(findings, found.iter().map(|found| found.causes.keys().copied().collect()).collect());
@@ -52,8 +57,7 @@ struct Found {
 
 fn search(ground: &Ground<'_>, pods: &Pods<'_>, effect: usize) -> Found {
     let placed = &ground.findings[effect];
-    let mut named = named::missing(&placed.finding);
-    named.extend(ground.mentioned(effect));
+    let named = ground.mentioned(effect);
     let mut found = Found::default();
     let mut blind = BTreeSet::new();
     for part in pods.parts(&placed.finding) {

@@ -1,9 +1,11 @@
 //! What a check is, and what it finds.
 
 mod activity;
+mod explanation;
 pub(crate) mod named;
 pub mod outcome;
 mod remedy;
+mod source;
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -20,7 +22,8 @@ use crate::objects::kube::{Event, Meta, Pod};
 use crate::say;
 use crate::state::State;
 pub use activity::Activity;
-pub(crate) use activity::Source;
+pub use explanation::{Alternative, Confidence, Explanation, Reason, RecentChange, RuledOut, Support};
+pub(crate) use source::Source;
 
 /// One question of the troubleshooting tree.
 pub struct Check {
@@ -290,11 +293,7 @@ impl ObjectRef {
 
 impl fmt::Display for ObjectRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.namespace.is_empty() {
-            write!(f, "{} {}", self.kind, self.name)
-        } else {
-            write!(f, "{} {}/{}", self.kind, self.namespace, self.name)
-        }
+        Source::Object { kind: &self.kind, ns: &self.namespace, name: &self.name }.fmt(f)
     }
 }
 
@@ -327,41 +326,27 @@ impl Evidence {
             "" => "on no node".to_owned(),
             node => format!("on {node}"),
         };
-        Self { from: format!("Pod {ns}/{}", row.name), field, at: None, excerpt }
+        Self::new(Source::Object { kind: "Pod", ns, name: &row.name }, field, excerpt)
     }
 
     pub fn log(ns: &str, pod: &str, container: &str, line: &LogLine) -> Self {
-        Self {
-            from: format!("log of {ns}/{pod}/{container}"),
-            field: String::new(),
-            at: line.at,
-            excerpt: line.text.clone(),
-        }
+        Self::new(Source::Log { ns, pod, container }, "", &line.text).at(line.at)
     }
 
     pub fn event(event: &Event) -> Self {
         let about = &event.involved_object;
-        Self {
-            from: format!("event {} of {} {}", event.reason, about.kind, about.name),
-            field: String::new(),
-            at: event.last_seen(),
-            excerpt: event.message.clone(),
-        }
+        let source = Source::Event { reason: &event.reason, kind: &about.kind, name: &about.name };
+        Self::new(source, "", &event.message).at(event.last_seen())
     }
 
     /// A part of a Ceph command's answer: `Evidence::ceph("health detail", …)`.
     pub fn ceph(command: &str, excerpt: impl fmt::Display) -> Self {
-        Self { from: format!("ceph {command}"), field: String::new(), at: None, excerpt: excerpt.to_string() }
+        Self::new(Source::Ceph { command }, "", excerpt)
     }
 
     /// What a monitor says on its admin socket.
     pub fn socket(daemon: &str, excerpt: impl fmt::Display) -> Self {
-        Self {
-            from: format!("admin socket of {daemon}"),
-            field: "mon_status".into(),
-            at: None,
-            excerpt: excerpt.to_string(),
-        }
+        Self::new(Source::AdminSocket { daemon }, "mon_status", excerpt)
     }
 
     /// A read that failed.
@@ -403,6 +388,10 @@ pub struct Finding {
     pub explains: &'static [String],
     /// Whether it is still happening.
     pub activity: Activity,
+    /// Whether its summary states what was read, an inference, or only a symptom.
+    pub support: Support,
+    /// How well its cause is established.
+    pub explanation: Explanation,
 }
 
 /// What a finding names as its reason.
@@ -429,6 +418,8 @@ impl Finding {
             has_reason: false,
             explains: &[],
             activity: Activity::Current,
+            support: Support::Observed,
+            explanation: Explanation::default(),
         }
     }
 
@@ -461,6 +452,14 @@ impl Finding {
     pub fn evidence(mut self, evidence: impl IntoIterator<Item = Evidence>) -> Self {
         self.evidence.extend(evidence);
         self
+    }
+    /// Its cause is inferred, and cannot be confirmed from the API.
+    pub fn inferred(self) -> Self {
+        Self { support: Support::Inferred, ..self }
+    }
+    /// It names no cause, although its remedy is settled.
+    pub fn symptom(self) -> Self {
+        Self { support: Support::Symptom, ..self }
     }
     /// It breaks another state than its check says.
     pub fn denies(self, state: State) -> Self {

@@ -14,6 +14,7 @@ pub mod osd;
 pub mod ovn;
 pub(crate) mod refusal;
 pub(crate) mod rollout;
+mod scaled;
 
 use crate::check::Check;
 

@@ -6,7 +6,7 @@ mod asked;
 mod ceph_shell;
 mod clusters;
 pub mod decisions;
-mod explained;
+mod explain;
 mod known_faults;
 mod rank;
 mod rounds;
@@ -22,12 +22,12 @@ use futures::future::{join, join_all};
 use jiff::Timestamp;
 
 use crate::causes;
-use crate::check::{Check, Finding, FixKind, Place};
+use crate::check::{Check, Evidence, Finding, FixKind, Place};
 use crate::facts::{Cluster, Fact, Facts, Gap, Source, Store, Unknown, Why};
 use crate::knowledge;
 use crate::objects::rook::CephCluster;
 use crate::overview::{Listing, Overview};
-use crate::reading;
+use crate::reading::{self, Analysis};
 use crate::vitals::{Vitals, vitals};
 
 pub use crate::check::outcome::{Outcome, Placed, Status};
@@ -187,13 +187,21 @@ fn conclude(facts: &Facts<'_>, cluster: Option<&Cluster>, checks: &[&'static Che
         outcomes.push(outcome);
         findings.extend(found.into_iter().map(|finding| (*check, finding)));
     }
-    let words = alike::words(&findings);
-    let read = if scope.as_written { Vec::new() } else { reading::read_on(facts, &mut findings) };
-    let mut findings = place(findings);
-    causes::link(facts, &mut findings, &outcomes);
-    known_faults::link(&mut findings);
-    explained::settle(facts, &mut findings, &read);
+    let analyses = match scope.as_written {
+        true => findings.iter().map(|(check, finding)| Analysis::of_check(check, finding)).collect(),
+        false => reading::analyze(facts, &findings),
+    };
+    let (mut findings, mut analyses) = place(findings, analyses);
+    let keys = alike::keys(&findings);
+    let cited = |placed: &Placed| analyses.get(&placed.id).map(|it| it.best().cited(facts, &placed.finding));
+    let cited: Vec<Vec<Evidence>> = findings.iter().map(|placed| cited(placed).unwrap_or_default()).collect();
+    causes::link_with(facts, &mut findings, &outcomes, &cited);
+    known_faults::link(&mut findings, &analyses);
+    explain::roots(facts, &mut findings, &mut analyses);
     for Placed { finding: Finding { remedy, .. }, .. } in &mut findings {
+        if !scope.as_written {
+            reading::drop_redundant_steps(facts, remedy);
+        }
         ceph_shell::adapt(facts, remedy);
         // Without a command nobody is guided.
         if remedy.fix == FixKind::Guided && remedy.commands.is_empty() {
@@ -205,10 +213,11 @@ fn conclude(facts: &Facts<'_>, cluster: Option<&Cluster>, checks: &[&'static Che
             finding.remedy = without_rook::adapted(finding.remedy.clone(), cluster);
         }
     }
-    let mut findings = alike::merge(findings, &words, scope.apart);
+    let mut findings = alike::merge(findings, &keys, scope.apart);
     if !scope.apart {
-        same_cause::join(&mut findings, &read);
+        same_cause::join(&mut findings, &analyses);
     }
+    explain::doubts(facts, &mut findings, &outcomes);
     let roots = rank::rank(&mut findings);
     let object = facts.ceph_clusters().ok().and_then(|all| {
         let cluster = cluster?;
@@ -240,10 +249,11 @@ fn operator_version(facts: &Facts<'_>, cluster: Option<&Cluster>) -> Option<Stri
 }
 
 /// Gives each finding its id; a second finding of the same id is the same fault told twice, and the worse stays.
-fn place(findings: Vec<(&'static Check, Finding)>) -> Vec<Placed> {
+fn place(findings: Vec<(&'static Check, Finding)>, analyses: Vec<Analysis>) -> (Vec<Placed>, explain::Analyses) {
+    let mut by_id = explain::Analyses::new();
     let mut placed: BTreeMap<String, Placed> = BTreeMap::new();
     let mut order = Vec::new();
-    for (check, finding) in findings {
+    for ((check, finding), analysis) in findings.into_iter().zip(analyses) {
         let id = id(check, &finding);
         let worse = placed.get(&id).is_none_or(|other| other.finding.severity < finding.severity);
         if worse {
@@ -252,10 +262,11 @@ fn place(findings: Vec<(&'static Check, Finding)>) -> Vec<Placed> {
             }
             let new =
                 Placed { id: id.clone(), check, finding, causes: vec![], consequences: vec![], not_ruled_out: vec![] };
+            by_id.insert(id.clone(), analysis);
             placed.insert(id, new);
         }
     }
-    order.iter().filter_map(|id| placed.remove(id)).collect()
+    (order.iter().filter_map(|id| placed.remove(id)).collect(), by_id)
 }
 
 /// `CODE/Kind/[ns/]name[#detail]`

@@ -13,6 +13,7 @@ mod options;
 mod pattern;
 mod rank;
 mod refusals;
+mod refutation;
 mod releases;
 mod run;
 mod site;
@@ -36,6 +37,7 @@ pub use pattern::{Pattern, Sentence, Words};
 use rank::Match;
 pub use rank::{Rank, RankKey};
 pub use refusals::first_complaints;
+pub use refutation::{Refutation, Scope};
 pub use releases::{Product, Releases, Versions, version};
 pub use run::{commands, steps};
 pub use site::load_directory;
@@ -56,6 +58,12 @@ pub struct Message {
     /// What must hold in the cluster: it decides between several causes of one message.
     #[serde(default, rename = "if")]
     pub conditions: Vec<Condition>,
+    /// Any of these rules it out.
+    #[serde(default)]
+    pub refuted_by: Vec<Refutation>,
+    /// What it blames, if that decides who must be affected.
+    #[serde(default)]
+    pub scope: Option<Scope>,
     /// Where the fact is bound to releases: those that have it.
     #[serde(default)]
     pub releases: Releases,

@@ -4,12 +4,15 @@
 //! is in another language. Codes, names, evidence and commands are never translated.
 
 pub mod catalogue;
+mod cause;
 pub mod page;
 
 use std::env;
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
+
+pub(crate) use cause::cause;
 
 /// The languages that a report can be read in.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]

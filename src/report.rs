@@ -4,6 +4,7 @@
 
 mod ask;
 pub(crate) mod brief;
+mod explanation;
 mod fill;
 pub(crate) mod headline;
 pub mod html;
@@ -27,9 +28,10 @@ use jiff::Timestamp;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+pub use self::explanation::{Alternative, Reason, RecentChange, RuledOut};
 pub use self::step::{Declaration, Location, Step};
 
-use crate::check::{Activity, FixKind, ObjectRef, Severity};
+use crate::check::{Activity, Confidence, FixKind, ObjectRef, Severity};
 use crate::clean::{known, sentence};
 use crate::exit::Exit;
 use crate::lang::{Lang, Text};
@@ -285,7 +287,24 @@ pub struct Finding {
     pub activity: Activity,
     #[schemars(with = "Option<String>")]
     pub since: Option<Timestamp>,
+    /// The log or the status goes back no further than `since`: the fault may be older.
+    #[serde(default)]
+    pub since_is_lower_bound: bool,
     pub summary: String,
+    /// How well its cause is established. A consequence has that of its root cause.
+    #[serde(default)]
+    pub confidence: Confidence,
+    /// Where the explanation comes from; null if the cause is not established.
+    #[serde(default)]
+    pub reason: Option<Reason>,
+    /// Other causes that fit the evidence, the best first.
+    #[serde(default)]
+    pub alternatives: Vec<Alternative>,
+    #[serde(default)]
+    pub ruled_out: Vec<RuledOut>,
+    /// Only for a root cause whose confidence is not `high`.
+    #[serde(default)]
+    pub recent_changes: Vec<RecentChange>,
     pub objects: Vec<Object>,
     /// Where the damage is: `node:w1`, `daemon:osd.3`, `network:ns/name`, `pool:name`, `volume:ns/claim`.
     pub at: Vec<String>,

@@ -223,6 +223,57 @@ states! {
     Advised: Thing, "what is advised", [];
 }
 
+impl State {
+    /// Whether it is the result of much else, so that its failure by itself names no cause.
+    pub(crate) fn is_outcome(self) -> bool {
+        use State::*;
+        const OUTCOMES: &[State] = &[
+            PodLives,
+            PodNetwork,
+            KubeOvnCni,
+            KubeOvnController,
+            Sandbox,
+            Dns,
+            MonRuns,
+            MonHeard,
+            InQuorum,
+            Quorum,
+            OperatorLives,
+            OperatorReachesMons,
+            VersionKnown,
+            CsiVersionKnown,
+            ExternalAnswers,
+            External,
+            CephAnswers,
+            Mgr,
+            Disks,
+            OsdsMade,
+            OsdThere,
+            OsdRuns,
+            OsdHeard,
+            Heartbeats,
+            Data,
+            Requests,
+            Modules,
+            Copies,
+            Mds,
+            Service,
+            MdsKeepsUp,
+            Clean,
+            Reconciles,
+            Progresses,
+            RolledOut,
+            Driver,
+            Controller,
+            NodePlugin,
+            Addons,
+            Bound,
+            Mounted,
+        ];
+        OUTCOMES.contains(&self)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

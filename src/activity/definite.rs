@@ -6,6 +6,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, optional};
 use crate::knowledge::{self, Step, Versions};
 use crate::objects::kube::Event;
+use crate::products::multus::SHIM_TIMEOUT;
 
 /// Failures of a sandbox that only a change of the network's configuration or addresses ends.
 const SANDBOX: &[&str] = &["nad-missing", "whereabouts-full", "host-local-full", "master-missing"];
@@ -13,7 +14,9 @@ const SANDBOX: &[&str] = &["nad-missing", "whereabouts-full", "host-local-full",
 /// Whether a warning names a specific fault that lasts. A plugin that is still starting, or a timeout, is none.
 pub(crate) fn is_definite(event: &Event) -> bool {
     if event.reason == "FailedCreatePodSandBox" {
-        return Step::Sandbox.failure(&event.message).is_some_and(|failure| SANDBOX.contains(&failure.name.as_str()));
+        let failure = Step::Sandbox.failure(&event.message);
+        // The shim has waited a minute for its daemon before it says so.
+        return event.message.contains(SHIM_TIMEOUT) || failure.is_some_and(|it| SANDBOX.contains(&it.name.as_str()));
     }
     let said_in = [event.involved_object.name.as_str(), event.reason.as_str()];
     let meanings = knowledge::all().meanings(&event.message, &said_in, &Versions::default());

@@ -5,8 +5,8 @@
 
 use jiff::{SignedDuration, Timestamp};
 
+use crate::check::Severity;
 use crate::check::outcome::Placed;
-use crate::check::{Severity, Source};
 use crate::facts::Facts;
 use crate::state::State;
 
@@ -32,7 +32,7 @@ fn not_before(facts: &Facts<'_>, placed: &Placed) -> Option<Timestamp> {
     }
     // Ceph raises these at once.
     let is_health = matches!(placed.state(), State::InQuorum | State::OsdHeard | State::Data | State::Copies);
-    let is_of_ceph = finding.evidence.iter().any(|it| it.source() == Source::Ceph);
+    let is_of_ceph = finding.evidence.iter().any(|it| it.source().is_ceph());
     last_healthy(facts).filter(|_| is_health && is_of_ceph)
 }
 

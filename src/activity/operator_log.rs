@@ -85,14 +85,14 @@ fn complaint(line: &str) -> Option<&str> {
 }
 
 /// A message without the times, addresses and hashes that differ from try to try. Small numbers name an OSD, and stay.
-fn shape(message: &str) -> String {
+pub(crate) fn shape(message: &str) -> String {
     const WORDS: usize = 48;
     let is_stable = |word: &&str| word.bytes().filter(u8::is_ascii_digit).count() < 4;
     message.split_whitespace().filter(is_stable).take(WORDS).collect::<Vec<_>>().join(" ")
 }
 
 /// Kind and name in `failed to reconcile CephBlockPool "rook-ceph/fast"`.
-fn failed_resource(message: &str) -> Option<(&str, &str)> {
+pub(crate) fn failed_resource(message: &str) -> Option<(&str, &str)> {
     let (kind, rest) = message.split_once("failed to reconcile ")?.1.split_once(" \"")?;
     let (_, name) = rest.split_once('"')?.0.split_once('/')?;
     (kind.starts_with("Ceph") && !kind.contains(' ')).then_some((kind, name))

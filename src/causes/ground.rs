@@ -6,7 +6,7 @@ use super::because;
 use super::parts::Thing;
 use crate::activity::predates;
 use crate::check::outcome::{Outcome, Placed, Status};
-use crate::check::{Finding, ObjectRef, Severity};
+use crate::check::{Evidence, ObjectRef, Severity, Source, named};
 use crate::checks::refusal::refusal;
 use crate::facts::Facts;
 use crate::lang::Text;
@@ -15,6 +15,7 @@ use crate::state::{Reach, State};
 pub(super) struct Ground<'g> {
     facts: &'g Facts<'g>,
     pub findings: &'g [Placed],
+    cited: &'g [Vec<Evidence>],
     outcomes: HashMap<State, Vec<&'g Outcome>>,
     by_state: HashMap<State, Vec<usize>>,
     by_thing: HashMap<Thing, Vec<usize>>,
@@ -23,15 +24,22 @@ pub(super) struct Ground<'g> {
 }
 
 impl<'g> Ground<'g> {
-    pub fn new(facts: &'g Facts<'g>, findings: &'g [Placed], outcomes: &'g [Outcome]) -> Self {
+    pub fn new(
+        facts: &'g Facts<'g>,
+        findings: &'g [Placed],
+        outcomes: &'g [Outcome],
+        cited: &'g [Vec<Evidence>],
+    ) -> Self {
         let mut ground = Self {
             facts,
             findings,
+            cited,
             outcomes: HashMap::new(),
             by_state: HashMap::new(),
             by_thing: HashMap::new(),
-            accounts: findings.iter().map(|placed| accounts(&placed.finding)).collect(),
+            accounts: Vec::new(),
         };
+        ground.accounts = (0..findings.len()).map(|at| accounts(ground.evidence(at))).collect();
         for outcome in outcomes {
             ground.outcomes.entry(outcome.check.state).or_default().push(outcome);
         }
@@ -69,14 +77,27 @@ impl<'g> Ground<'g> {
             && !predates(self.facts, self.findings, effect, cause)
     }
 
-    /// The workloads that the words of a finding name and that something is found about: `failed to complete job x`.
+    fn evidence(&self, at: usize) -> impl Iterator<Item = &'g Evidence> + use<'g> {
+        self.findings[at].finding.evidence.iter().chain(self.cited.get(at).into_iter().flatten())
+    }
+
+    /// What a finding waits for, by its evidence: objects that are not found, workloads that are named (`failed to complete job
+    /// x`), and pods that its explanation has looked at.
     pub fn mentioned(&self, effect: usize) -> Vec<ObjectRef> {
         let finding = &self.findings[effect].finding;
-        let words: Vec<&str> = finding.evidence.iter().map(|evidence| evidence.excerpt.as_str()).collect();
-        let is_workload = |object: &&ObjectRef| ["Deployment", "DaemonSet", "Job"].contains(&object.kind.as_str());
-        let objects = self.findings.iter().flat_map(|placed| placed.finding.objects.iter().take(1).filter(is_workload));
+        let ns = finding.objects.first().map_or("", |object| object.namespace.as_str());
+        let missing = self.evidence(effect).flat_map(|evidence| named::objects(&evidence.excerpt, ns));
+        let is_mentioned = |object: &&ObjectRef| match object.kind.as_str() {
+            "Deployment" | "DaemonSet" | "Job" => self.evidence(effect).any(|it| names(&it.excerpt, &object.name)),
+            "Pod" => {
+                let pod = Source::Object { kind: "Pod", ns: &object.namespace, name: &object.name };
+                self.cited.get(effect).into_iter().flatten().skip(1).any(|evidence| evidence.source() == pod)
+            }
+            _ => false,
+        };
+        let objects = self.findings.iter().filter_map(|placed| placed.finding.objects.first());
         let others = objects.filter(|object| !finding.objects.contains(object));
-        others.filter(|object| words.iter().any(|words| names(words, &object.name))).cloned().collect()
+        missing.chain(others.filter(is_mentioned).cloned()).collect()
     }
 
     /// Whether all checks that ask for this state could look, and none has anything to say.
@@ -105,8 +126,8 @@ impl<'g> Ground<'g> {
 }
 
 /// Whom the API server refuses something, in the words of a finding's evidence.
-fn accounts(finding: &Finding) -> BTreeSet<(&str, &str)> {
-    finding.evidence.iter().filter_map(|evidence| Some(refusal(&evidence.excerpt)?.who())).collect()
+fn accounts<'e>(evidence: impl Iterator<Item = &'e Evidence>) -> BTreeSet<(&'e str, &'e str)> {
+    evidence.filter_map(|evidence| Some(refusal(&evidence.excerpt)?.who())).collect()
 }
 
 /// Whether a text has this name as a word of its own.

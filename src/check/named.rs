@@ -1,6 +1,6 @@
 //! What the words of a finding's evidence say is not there: `configmap "x" not found`.
 
-use super::{Finding, ObjectRef};
+use super::ObjectRef;
 
 /// How the API server, the kubelet and the scheduler begin the name of a kind that others wait for.
 const KINDS: &[(&str, &str, &str)] = &[
@@ -13,12 +13,6 @@ const KINDS: &[(&str, &str, &str)] = &[
     ("priorityclass", "scheduling.k8s.io/v1", "PriorityClass"),
     ("runtimeclass", "node.k8s.io/v1", "RuntimeClass"),
 ];
-
-/// The objects that the evidence of a finding blames for not being there.
-pub(crate) fn missing(finding: &Finding) -> Vec<ObjectRef> {
-    let ns = finding.objects.first().map_or("", |object| object.namespace.as_str());
-    finding.evidence.iter().flat_map(|evidence| objects(&evidence.excerpt, ns)).collect()
-}
 
 /// The objects that a text says are not found; those of a namespace are in that of whoever waits for them.
 pub(crate) fn objects(text: &str, ns: &str) -> Vec<ObjectRef> {

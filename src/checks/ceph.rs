@@ -40,6 +40,7 @@ pub(crate) mod rule_limit;
 mod serving;
 mod trimming;
 pub(crate) mod tuned;
+mod unreported;
 pub mod warning_muted;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -16,6 +16,7 @@ pub mod mon_unschedulable;
 pub mod mons_start_slowly;
 mod numbers;
 pub mod quorum_lost;
+mod scaled_down;
 mod switched_network;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -13,6 +13,7 @@ mod heartbeats;
 mod lost;
 mod lost_encryption;
 mod lost_told;
+mod low_ratio;
 mod memory_target;
 mod node_names;
 mod old_numbers;

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Placed, id};
-use crate::check::{Check, Finding, Place, Severity};
-use crate::lang::listed;
+use super::Placed;
+use crate::check::{Finding, Place, Severity};
+use crate::lang::{Arg, listed};
 use crate::say;
 
 /// Two that are alike may be chance.
@@ -13,13 +13,23 @@ const MANY: usize = 3;
 const NAMED: usize = 6;
 const QUOTED: usize = 12;
 
-/// What each finding says by itself, by its id. What is read on from some of them later does not tell them apart.
-pub(super) fn words(findings: &[(&'static Check, Finding)]) -> BTreeMap<String, String> {
-    findings.iter().map(|(check, finding)| (id(check, finding), words_of(check, finding))).collect()
+/// What makes two findings alike: their check, and the same sentences about other victims. Sentences are told apart by their
+/// templates, so their wording does not matter.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Key {
+    code: &'static str,
+    severity: Severity,
+    templates: Vec<&'static str>,
+    /// The arguments, but for the names of the victims and for numbers.
+    arguments: Vec<String>,
 }
 
-/// But for the names of its victims, and for numbers.
-fn words_of(check: &Check, finding: &Finding) -> String {
+/// The key of each finding as its check wrote it, by its id. An explanation that only some of them get does not tell them apart.
+pub(super) fn keys(findings: &[Placed]) -> BTreeMap<String, Key> {
+    findings.iter().map(|placed| (placed.id.clone(), key(placed))).collect()
+}
+
+fn key(Placed { check, finding, .. }: &Placed) -> Key {
     let places = finding.at.iter().map(|place| match place {
         Place::Node(name) | Place::Daemon(name) | Place::Network(name) | Place::Pool(name) | Place::Volume(name) => {
             name
@@ -27,17 +37,37 @@ fn words_of(check: &Check, finding: &Finding) -> String {
     });
     let objects = finding.objects.iter().flat_map(|object| [Some(&object.name), object.stable.as_ref()]).flatten();
     let mut names: Vec<&str> = places.chain(objects).map(String::as_str).filter(|name| !name.is_empty()).collect();
+    // A sentence may have only the id of a daemon: `mon.{}`.
+    let is_id = |text: &str| {
+        finding
+            .at
+            .iter()
+            .any(|place| matches!(place, Place::Daemon(name) if name.split_once('.').is_some_and(|(_, id)| id == text)))
+    };
     names.sort_by_key(|name| std::cmp::Reverse(name.len()));
-    let detail = finding.detail.as_deref().unwrap_or_default();
-    let said = format!("{detail} {} {}", finding.summary.english(), finding.remedy.summary.english());
-    let said = names.iter().fold(said, |said, name| said.replace(name, "…")).replace("…, ", "");
-    let said: String = said.chars().filter(|c| !c.is_ascii_digit()).collect();
-    format!("{} {:?} {said}", check.code, finding.severity)
+    let masked = |text: &String| {
+        let text = names.iter().fold(text.clone(), |text, name| text.replace(name, "…")).replace("…, ", "");
+        text.chars().filter(|c| !c.is_ascii_digit()).collect()
+    };
+    let parts = [finding.summary.parts(), finding.remedy.summary.parts()].concat();
+    let arguments = parts.iter().flat_map(|part| &part.args).flat_map(leaves).chain(&finding.detail);
+    let mut arguments: Vec<String> = arguments.filter(|text| !is_id(text)).map(masked).collect();
+    arguments.dedup();
+    let templates = parts.iter().map(|part| part.template).collect();
+    Key { code: check.code, severity: finding.severity, templates, arguments }
+}
+
+fn leaves(arg: &Arg) -> Vec<&String> {
+    match arg {
+        Arg::Plain(text) | Arg::Phrase(text) => vec![text],
+        Arg::List(items, _) => items.iter().flat_map(leaves).collect(),
+        Arg::Text(_) => Vec::new(),
+    }
 }
 
 /// Makes one finding of those that are alike and have the same causes. Findings are linked, and a cause is merged
 /// before what it explains. With `apart` each stands for itself.
-pub(super) fn merge(mut findings: Vec<Placed>, words: &BTreeMap<String, String>, apart: bool) -> Vec<Placed> {
+pub(super) fn merge(mut findings: Vec<Placed>, keys: &BTreeMap<String, Key>, apart: bool) -> Vec<Placed> {
     let mut stands_for: Vec<usize> = (0..findings.len()).collect();
     if apart {
         return without_the_others(findings, &stands_for);
@@ -48,15 +78,14 @@ pub(super) fn merge(mut findings: Vec<Placed>, words: &BTreeMap<String, String>,
         ranks.entry(placed.rank_in_tree()).or_default().push(at);
     }
     for those in ranks.into_values() {
-        let mut alike: BTreeMap<(Option<&String>, BTreeSet<usize>), Vec<usize>> = BTreeMap::new();
+        let mut alike: BTreeMap<(Option<&Key>, BTreeSet<usize>), Vec<usize>> = BTreeMap::new();
         for at in those {
             let causes = findings[at].causes.iter().map(|(cause, _)| stands_for[*cause]).collect();
-            alike.entry((words.get(&findings[at].id), causes)).or_default().push(at);
+            alike.entry((keys.get(&findings[at].id), causes)).or_default().push(at);
         }
         for mut alike in alike.into_values().filter(|alike| alike.len() >= MANY) {
-            // The first is one that was read on from; else the first by name, which outlives the order of pods.
-            let is_plain = |placed: &Placed| words.get(&placed.id) == Some(&words_of(placed.check, &placed.finding));
-            alike.sort_by_cached_key(|&at| (is_plain(&findings[at]), findings[at].id.clone()));
+            // The first is one that has an explanation; else the first by name, which outlives the order of pods.
+            alike.sort_by_cached_key(|&at| (!findings[at].finding.has_reason, findings[at].id.clone()));
             alike.iter().for_each(|&at| stands_for[at] = alike[0]);
             tell_once(&mut findings, &alike);
         }

@@ -4,13 +4,12 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use super::Placed;
-use crate::check::Severity;
+use crate::check::{Confidence, Severity};
 
 /// Root causes: the worst by themselves or by what follows from them; of those what holds more others back, what hurts
-/// before a risk, a fault before what only shows one, then in the order of the catalogue, from the ground up.
+/// before a risk, a fault before what only shows one, then area by area from the ground up, an established cause first.
 pub(super) fn rank(findings: &mut [Placed]) -> Vec<usize> {
-    let is_root = |placed: &Placed| placed.finding.severity > Severity::Info && placed.causes.is_empty();
-    let roots: Vec<usize> = (0..findings.len()).filter(|&at| is_root(&findings[at])).collect();
+    let roots: Vec<usize> = (0..findings.len()).filter(|&at| findings[at].is_root()).collect();
     let below: Vec<BTreeSet<usize>> = roots.iter().map(|&root| below(findings, root)).collect();
     let mut ranked: Vec<_> = roots.iter().zip(&below).map(|(&at, below)| (rank_of(findings, at, below), at)).collect();
     ranked.sort();
@@ -27,6 +26,7 @@ fn rank_of(findings: &[Placed], at: usize, below: &BTreeSet<usize>) -> impl Ord 
         placed.check.is_risk && placed.finding.severity < Severity::Critical,
         placed.check.is_symptom,
         placed.check.area,
+        placed.finding.explanation.confidence == Confidence::Low,
         placed.check.code,
         placed.id.clone(),
     )

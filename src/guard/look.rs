@@ -1,7 +1,7 @@
 //! A second look, with nothing remembered and by all checks: whether a fault is to be mended now, and how.
 
 use super::past::failed;
-use crate::check::Severity;
+use crate::check::{Confidence, Severity};
 use crate::checks;
 use crate::diagnosis::decisions::CONFIG_MAP;
 use crate::diagnosis::{Diagnosis, Placed, Scope, Status, diagnose};
@@ -140,6 +140,10 @@ fn against(diagnosis: &Diagnosis, placed: &Placed, source: &dyn Source) -> Optio
     let mut causes = placed.causes.iter().map(|(at, _)| &diagnosis.findings[*at]);
     if let Some(cause) = causes.find(|cause| cause.finding.severity > Severity::Info) {
         return Some(Answer::Waits(format!("it follows from {}, which comes first", cause.id)));
+    }
+    let confidence = placed.finding.explanation.confidence;
+    if confidence < Confidence::High {
+        return Some(Answer::Left(format!("its confidence is {}, and the guard acts only on high", confidence.word())));
     }
     let accepted = match &diagnosis.suppressions {
         Ok(None) => return None,

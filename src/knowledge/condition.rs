@@ -79,6 +79,22 @@ impl Condition {
         }
     }
 
+    /// Whether it asks for more than that a field is set.
+    pub fn is_comparison(&self) -> bool {
+        self.test != Test::There
+    }
+
+    /// Whether it asks that Ceph reports no fault. That excludes causes, and shows none.
+    pub fn is_ceph_healthy(&self) -> bool {
+        let is_negative = self.test == Test::Absent || self.test == Test::Is("HEALTH_OK".to_owned());
+        self.subject == Subject::Ceph && self.path.first().is_some_and(|key| key == "health") && is_negative
+    }
+
+    /// Whether it finds a number out of bounds, or a duplicate.
+    pub fn is_threshold(&self) -> bool {
+        matches!(self.test, Test::Above(_) | Test::Below(_) | Test::Twice)
+    }
+
     /// What its field holds, whether that fulfils it or not.
     pub fn values(&self, whole: &Value) -> String {
         self.found(whole).into_iter().map(text).collect::<Vec<_>>().join(", ")

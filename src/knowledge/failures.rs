@@ -82,6 +82,9 @@ pub struct Failure {
     /// What must fail for another finding to explain it. Empty: it is its own cause. Absent: not known.
     #[serde(default)]
     pub lacks: Option<Vec<State>>,
+    /// It only restates the error, and names no cause.
+    #[serde(default)]
+    pub weak: bool,
     /// Whether each object that fails so has a fault of its own, as a disk has.
     #[serde(default)]
     pub alone: bool,

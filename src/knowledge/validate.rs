@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde::de::DeserializeOwned;
 
 use super::files::Entry;
-use super::{Choice, Condition, Failure, Fault, Look, Message, Origin, Pattern, Setting, Subject, Words};
+use super::{Choice, Condition, Failure, Fault, Look, Message, Origin, Pattern, Refutation, Setting, Subject, Words};
 use crate::facts::kinds;
 
 /// Placeholders that are filled from the objects around a finding, not from the message.
@@ -45,7 +45,9 @@ fn message(message: &Message, ids: &BTreeSet<&str>) -> Result<(), String> {
         return Err(format!("`fix` can only set or remove a field of CephCluster, Setting or a ConfigMap: {fix}"));
     }
     let fields = message.look.iter().filter_map(|look| if let Look::Field(field) = look { Some(field) } else { None });
-    message.conditions.iter().chain(&message.fix).chain(fields).try_for_each(kind)?;
+    let refuting =
+        message.refuted_by.iter().filter_map(|it| if let Refutation::Field(it) = it { Some(it) } else { None });
+    message.conditions.iter().chain(&message.fix).chain(fields).chain(refuting).try_for_each(kind)?;
     placeholders(message)
 }
 

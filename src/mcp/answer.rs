@@ -5,10 +5,12 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::seal::room;
-use crate::check::{FixKind, Severity};
+use crate::check::{Confidence, FixKind, Severity};
 
 use crate::report::timeline::{chosen, folded};
-use crate::report::{CheckStatus, Document, Evidence, Finding, Report, Step, Verdict, headline};
+use crate::report::{
+    CheckStatus, Document, Evidence, Finding, Reason, RecentChange, Report, RuledOut, Step, Verdict, headline,
+};
 use crate::shell::Effect;
 use crate::vitals::Vitals;
 use crate::why::{Answer, Subject};
@@ -48,6 +50,12 @@ struct Cause<'r> {
     severity: Severity,
     since: Option<Timestamp>,
     cause: &'r str,
+    /// `high`: confirmed by cluster state. `medium`: from a message. `low`: not established.
+    confidence: Confidence,
+    reason: Option<&'r Reason>,
+    alternatives: Vec<&'r str>,
+    ruled_out: &'r [RuledOut],
+    recent_changes: &'r [RecentChange],
     evidence: Vec<Quote<'r>>,
     remedy: &'r str,
     commands: Vec<&'r str>,
@@ -168,6 +176,11 @@ fn cause<'r>(report: &'r Report, finding: &'r Finding) -> Cause<'r> {
         severity: finding.severity,
         since: finding.since,
         cause: &finding.summary,
+        confidence: finding.confidence,
+        reason: finding.reason.as_ref(),
+        alternatives: finding.alternatives.iter().map(|it| it.cause.as_str()).collect(),
+        ruled_out: &finding.ruled_out,
+        recent_changes: &finding.recent_changes,
         evidence: finding.evidence.iter().take(QUOTES).map(quote).collect(),
         remedy: &finding.remedy.summary,
         changing: changing.map(|(line, _)| *line).collect(),

@@ -381,6 +381,9 @@ pub struct OsdDump {
     pub osds: Vec<Osd>,
     /// Flags of the whole cluster.
     pub flags_set: Vec<String>,
+    pub full_ratio: Option<f64>,
+    pub backfillfull_ratio: Option<f64>,
+    pub nearfull_ratio: Option<f64>,
     /// Flags on hosts and other buckets: name to the flags.
     pub crush_node_flags: BTreeMap<String, Vec<String>>,
     pub device_class_flags: BTreeMap<String, Vec<String>>,

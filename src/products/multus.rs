@@ -37,3 +37,6 @@ pub(crate) fn install() -> [String; 3] {
 pub(crate) fn schema() -> Value {
     json!({"type": "object", "properties": {"spec": {"type": "object", "properties": {"config": {"type": "string"}}}}})
 }
+
+/// The error of the shim of Multus 4.3 when its daemon has not answered on the socket for a minute.
+pub const SHIM_TIMEOUT: &str = "CmdAdd (shim): timed out waiting for the condition";

@@ -2,23 +2,75 @@
 
 use serde_json::Value;
 
+use super::candidate::{Candidate, Cause, Proximity};
 use super::sayings::Saying;
-use crate::check::Evidence;
+use crate::check::{Confidence, Evidence, Remedy, Source, Text};
+use crate::checks::ceph::patch_cluster;
+use crate::checks::opr::{OPERATOR, upgrade};
+use crate::facts::{Cluster, Facts, Gap};
+use crate::knowledge::{Change, Subject};
+use crate::say;
+use crate::shell::Command;
+
+/// What the stack trace of a program tells.
+pub(super) fn candidate(facts: &Facts<'_>, sayings: &[Saying]) -> Result<Option<Candidate>, Gap> {
+    let Some(Death { evidence, functions }) = first(sayings) else { return Ok(None) };
+    let (Some(function), Source::Log { container, .. }) = (functions.first(), evidence.source()) else {
+        return Ok(None);
+    };
+    let field = if container == OPERATOR { field_read(&functions, &facts.ceph_cluster()?.spec.all) } else { None };
+    let (cause, remedy) = died(facts, container, function, field);
+    let cause = Cause::Rule { id: "stack-trace", cause, remedy: Box::new(remedy) };
+    Ok(Some(Candidate::specific(cause, evidence, Confidence::Medium, Proximity::Object)))
+}
+
+/// A program that ends itself in its own code has a defect there, which a field may wake, or was given broken data.
+fn died(facts: &Facts<'_>, container: &str, function: &str, path: Option<Vec<String>>) -> (Text, Remedy) {
+    match path.map(|path| (path.join("."), Change { subject: Subject::CephCluster, path, value: None })) {
+        Some((field, change)) => (
+            say!("it crashes in {}, where it reads {} of the CephCluster: a bug in this release", function, field),
+            Remedy::guided(say!(
+                "Remove {} from the CephCluster for now; set it again with a newer release that does not have this bug",
+                field
+            ))
+            .changing(facts, vec![change]),
+        ),
+        None => {
+            let remedy = Remedy::advice(say!(
+                "Update to the newest patch release, which may fix the bug. If it crashes there, too, its data is damaged: search the product's issues for the function's name before you recreate anything"
+            ));
+            let update = facts.cluster().ok().and_then(|cluster| update(cluster, container));
+            let remedy = remedy.steps(update.map(|update| update.when("with that release")));
+            (say!("it crashes in {}: usually a bug in this release", function), remedy)
+        }
+    }
+}
+
+/// The command that gives another release to the program of a container, if that is Rook or Ceph.
+fn update(cluster: &Cluster, container: &str) -> Option<Command> {
+    match container {
+        OPERATOR => Some(upgrade(&cluster.operator_ns, "<release>")),
+        "mon" | "mgr" | "osd" | "mds" | "rgw" => {
+            Some(Command::disrupts(patch_cluster(cluster, r#""cephVersion":{"image":"<image>"}"#)))
+        }
+        _ => None,
+    }
+}
 
 /// The function in which a program ended itself, and those that called it, the innermost first.
-pub(super) struct Death {
-    pub evidence: Evidence,
-    pub functions: Vec<String>,
+struct Death {
+    evidence: Evidence,
+    functions: Vec<String>,
 }
 
 /// How a program begins to tell that it dies.
 const BEGINS: &[&str] = &["Caught signal (", "FAILED ceph_assert", "panic: ", "Observed a panic"];
 
 /// The first death that is told with the functions of the program.
-pub(super) fn first(sayings: &[Saying]) -> Option<Death> {
-    let at = sayings.iter().position(|it| it.is_of_log && BEGINS.iter().any(|begin| said(it).contains(begin)))?;
-    let from = &sayings[at].evidence.from;
-    let after = sayings[at..].iter().take_while(|saying| saying.evidence.from == *from);
+fn first(sayings: &[Saying]) -> Option<Death> {
+    let at = sayings.iter().position(|it| it.is_of_log() && BEGINS.iter().any(|begin| said(it).contains(begin)))?;
+    let log = sayings[at].evidence.source();
+    let after = sayings[at..].iter().take_while(|saying| saying.evidence.source() == log);
     let frames: Vec<(&Saying, String)> = after.filter_map(|it| Some((it, function(said(it))?))).collect();
     let (innermost, _) = frames.first()?;
     let evidence = innermost.evidence.clone();
@@ -47,7 +99,7 @@ fn function(line: &str) -> Option<String> {
 
 /// The field of a specification, two levels deep, whose names a function has in its own: `GetMgrAnnotations` reads
 /// `annotations.mgr`. Only one that is set can have led there.
-pub(super) fn field_read(functions: &[String], spec: &Value) -> Option<Vec<String>> {
+fn field_read(functions: &[String], spec: &Value) -> Option<Vec<String>> {
     let names: Vec<String> = functions.iter().map(|function| function.to_lowercase()).collect();
     let is_set = |value: &Value| !value.is_null() && value.as_object().is_none_or(|fields| !fields.is_empty());
     let fields = spec.as_object()?.iter().filter_map(|(key, value)| Some((key, value.as_object()?)));

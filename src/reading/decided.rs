@@ -1,50 +1,98 @@
-//! Which of several causes that one message has: decided by a look at the objects that tell.
+//! The test "not refuted": the conditions of a fact, compared with the cluster.
 
 use std::borrow::Cow;
 
 use super::names;
-use crate::check::{Evidence, Finding, ObjectRef};
-use crate::checks::known::{self, Whole};
-use crate::facts::{Facts, Gap, Kind, kinds};
-use crate::knowledge::{Meaning, Product, Subject, Words};
+use crate::check::{Evidence, Finding, ObjectRef, Source, Text};
+use crate::checks::known::{self, Whole, is_name, quoted_field};
+use crate::facts::{Facts, Gap, Kind, kinds, optional};
+use crate::knowledge::{Condition, Meaning, Product, Refutation, Subject, Words, filled};
 use crate::objects::kube::Pod;
+use crate::{plural, say};
 
-/// Whether all conditions of a meaning hold. What the first found becomes its word `value`, which the names of objects in
-/// the next ones may use, as they may use what surrounds the finding. What cannot be read decides nothing.
-pub(super) fn holds(
+pub(super) enum Verdict {
+    Holds,
+    /// What it needs is not there, or cannot be read.
+    NotApplicable,
+    /// Something that was read contradicts it.
+    Refuted(Text),
+}
+
+/// All conditions of a fact must hold, and none of its refutations. What the first condition found becomes the word `value`,
+/// which the names of objects in the next ones may use, as they may use what surrounds the finding.
+pub(super) fn test(
     facts: &Facts<'_>,
     finding: &Finding,
     evidence: &Evidence,
     meaning: &mut Meaning,
-) -> Result<bool, Gap> {
-    if facts.is_without_rook() && meaning.message.releases.name(Product::Rook) {
-        return Ok(false);
+) -> Result<Verdict, Gap> {
+    let message = meaning.message;
+    if facts.is_without_rook() && message.releases.name(Product::Rook) {
+        return Ok(Verdict::NotApplicable);
     }
-    if meaning.message.conditions.is_empty() {
-        return Ok(true);
+    if message.conditions.is_empty() && message.refuted_by.is_empty() {
+        return Ok(Verdict::Holds);
     }
     let mut words = names::meant(facts, finding, evidence);
     names::overrule(&mut words, &meaning.words);
-    for (at, condition) in meaning.message.conditions.iter().enumerate() {
-        let whole = match subject(facts, finding, evidence, &condition.subject, &words) {
-            Err(Gap::Wanted(wanted)) => return Err(Gap::Wanted(wanted)),
-            whole => whole.unwrap_or_default(),
-        };
-        let Some(value) = whole.and_then(|(_, whole)| condition.met_by(&whole)) else { return Ok(false) };
-        if at == 0 {
-            words.insert("value".to_owned(), value);
+    let read = |condition: &Condition, words: &Words| {
+        optional(subject(facts, finding, evidence, &condition.subject, words)).map(Option::flatten)
+    };
+    for (at, condition) in message.conditions.iter().enumerate() {
+        let Some((from, whole)) = read(condition, &words)? else { return Ok(Verdict::NotApplicable) };
+        match condition.met_by(&whole) {
+            Some(value) if at == 0 => drop(words.insert("value".to_owned(), value)),
+            Some(_) => {}
+            // A condition on the CephCluster mostly selects a kind of cluster, and is not worth reporting.
+            None if condition.subject == Subject::CephCluster => return Ok(Verdict::NotApplicable),
+            None => return Ok(Verdict::Refuted(shown(from, condition, &condition.values(&whole)))),
         }
     }
-    meaning.words.extend(words.remove_entry("value"));
-    Ok(true)
+    meaning.words.extend(words.get("value").map(|value| ("value".to_owned(), value.clone())));
+    for refutation in &message.refuted_by {
+        let because = match refutation {
+            Refutation::Field(condition) => read(condition, &words)?
+                .and_then(|(from, whole)| Some(shown(from, condition, &condition.met_by(&whole)?))),
+            Refutation::OsdsUp => optional(facts.ceph_status())?
+                .map(|status| &status.osdmap)
+                .filter(|map| map.num_osds > 0 && map.num_up_osds == map.num_osds)
+                .map(|map| say!("all {} OSDs are up", map.num_osds)),
+            Refutation::PodsReady { ns, labels } => ready(facts, &filled(ns, &words), &filled(labels, &words))?,
+        };
+        if let Some(because) = because {
+            return Ok(Verdict::Refuted(because));
+        }
+    }
+    Ok(Verdict::Holds)
 }
 
-/// What is broken: where an event tells of a pod, that one, if it was read.
+/// `ceph status: health.checks.OSD_DOWN: not set`
+fn shown(from: String, condition: &Condition, value: &str) -> Text {
+    const SHORT: usize = 80;
+    let Evidence { from, field, excerpt, .. } = quoted_field(from, condition, &crate::clean::clean(value, SHORT));
+    say!("{}: {}", format!("{from} {field}").trim_end(), excerpt)
+}
+
+/// That there are such pods, and all are Ready.
+fn ready(facts: &Facts<'_>, ns: &str, labels: &str) -> Result<Option<Text>, Gap> {
+    if !is_name(ns) || !labels.split([',', '=', '/']).all(is_name) {
+        return Ok(None);
+    }
+    let rows = optional(facts.pods_where(ns, labels))?.unwrap_or_default();
+    let rows: Vec<_> = rows.iter().filter(|row| !row.is_replaced()).collect();
+    let count = plural!(rows.len(), "1 pod is Ready", "all {} pods are Ready");
+    Ok((!rows.is_empty() && rows.iter().all(|row| row.is_well())).then(|| say!("{}: {}", labels, count)))
+}
+
+/// What is broken: where an Event is about a pod, that one, if it was read.
 fn object_of(facts: &Facts<'_>, finding: &Finding, evidence: &Evidence) -> Option<ObjectRef> {
-    let pod = evidence.from.strip_prefix("event ").and_then(|from| from.split_once(" of Pod ")).map(|(_, name)| name);
-    let pods = facts.at_hand::<Pod>().into_iter().filter(|it| pod == Some(&it.metadata.name));
-    let mut pods = pods.map(|pod| ObjectRef::of::<Pod>(&pod.metadata));
-    pods.next().or(finding.objects.first().cloned())
+    let pod = match evidence.source() {
+        Source::Event { kind: "Pod", name, .. } => {
+            facts.at_hand::<Pod>().into_iter().find(|it| it.metadata.name == name)
+        }
+        _ => None,
+    };
+    pod.map(|pod| ObjectRef::of::<Pod>(&pod.metadata)).or(finding.objects.first().cloned())
 }
 
 /// What a condition or a look is about, where these words are said of this finding.

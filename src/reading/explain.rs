@@ -1,68 +1,152 @@
-//! What was found, told: the reason in the summary of a finding, the cure as its remedy.
+//! Writes the chosen candidate into a finding: the cause, its evidence, its remedy and how sure that is.
 
-use super::{Reading, Why, only_looks, silence};
-use crate::check::{Evidence, Finding, Remedy, Severity};
-use crate::checks::ceph::{ceph_command, patch_cluster};
+use super::candidate::{Candidate, Cause, Specificity};
+use super::of_message::PERMISSION_DENIED;
+use super::{Analysis, only_looks};
+use crate::check::{Alternative, Confidence, Evidence, Explanation, Finding, Remedy, Severity};
+use crate::checks::ceph::ceph_command;
 use crate::checks::known::{NOT_SET, cure_by};
-use crate::checks::opr::{OPERATOR, upgrade};
 use crate::checks::refusal::refusal;
 use crate::facts::{Cluster, Facts};
-use crate::knowledge::{Change, Meaning, Subject};
-use crate::lang::{Arg, Text};
+use crate::knowledge::{Change, Subject};
+use crate::lang::Text;
 use crate::say;
 use crate::shell::{Command, quoted};
 
-impl Reading {
-    /// The cause goes into the summary, the words that tell it go first among the evidence, and the cure is the remedy.
-    pub(super) fn tell(self, facts: &Facts<'_>, finding: &mut Finding) {
-        // Without its lease a program does nothing at all, for anybody.
-        if matches!(self.why, Why::Refused(..)) && refusal(&self.evidence.excerpt).is_some_and(|it| it.is_of_lease()) {
+/// At most this many alternatives are kept, and as many causes that were ruled out.
+const KEPT: usize = 3;
+
+impl Analysis {
+    /// For a root cause.
+    pub fn explain(&self, facts: &Facts<'_>, finding: &mut Finding) {
+        let best = self.best();
+        finding.explanation = Explanation {
+            confidence: best.rank.confidence,
+            reason: best.reason().filter(|_| best.rank.confidence > Confidence::Low),
+            alternatives: self.alternatives(facts, finding),
+            ruled_out: self.ruled_out.iter().take(KEPT).cloned().collect(),
+            ..Explanation::default()
+        };
+        best.write(facts, finding);
+        if let Some(error) = self.error.clone().filter(|_| !best.is_specific()) {
+            finding.evidence.retain(|evidence| *evidence != error);
+            finding.evidence.insert(0, error);
+        }
+    }
+
+    /// For any other finding: its wording stays as the check wrote it.
+    pub fn rate(&self, finding: &mut Finding) {
+        let (confidence, reason) = (self.own.rank.confidence, self.own.reason());
+        finding.explanation = Explanation { confidence, reason, ..Explanation::default() };
+    }
+
+    /// Other specific causes; and generic ones where nothing is established.
+    fn alternatives(&self, facts: &Facts<'_>, finding: &Finding) -> Vec<Alternative> {
+        let best = self.best();
+        let is_open = best.rank.confidence == Confidence::Low;
+        // Another reading of the same message is only a worse one.
+        let is_rival = |it: &&Candidate| is_open || (it.is_specific() && it.evidence.first() != best.evidence.first());
+        let mut rivals: Vec<&Candidate> = self.others.iter().filter(is_rival).collect();
+        rivals.sort_by_key(|it| std::cmp::Reverse(it.rank));
+        let mut seen = Vec::from_iter(best.reason().filter(|_| !is_open));
+        let described = rivals.into_iter().filter_map(|rival| {
+            let reason = rival.reason().filter(|reason| !seen.contains(reason))?;
+            seen.push(reason.clone());
+            let (cause, remedy) = rival.describe(facts, finding)?;
+            let (confidence, evidence) = (rival.rank.confidence, rival.evidence.first()?.clone());
+            Some(Alternative { cause, confidence, reason, evidence, remedy: remedy.summary })
+        });
+        described.take(KEPT).collect()
+    }
+}
+
+impl Candidate {
+    /// The cause as a clause, and its remedy. None for the check, which has written its own.
+    pub(super) fn describe(&self, facts: &Facts<'_>, finding: &Finding) -> Option<(Text, Remedy)> {
+        let words = || self.words(facts, finding);
+        Some(match &self.cause {
+            Cause::Check { .. } => return None,
+            Cause::Message { meaning, versions } => {
+                let (message, words) = (meaning.message, words());
+                let cause = message.means.text(&words);
+                let cause = versions.as_ref().map_or(cause.clone(), |versions| say!("{} (in {})", cause, versions));
+                let changes: Option<Vec<Change>> = message.fix.iter().map(|it| it.change(&words)).collect();
+                (cause, cure_by(&message.cure, &message.run, &words).changing(facts, changes.unwrap_or_default()))
+            }
+            Cause::Missing(object, origin) => (
+                say!("{} does not exist, or lacks what is needed from it", object),
+                cure_by(&origin.cure, &origin.run, &words()),
+            ),
+            Cause::Bug(fault) => (fault.means.text(&words()), cure_by(&fault.cure, &fault.run, &words())),
+            Cause::Rule { cause, remedy, .. } => (cause.clone(), (**remedy).clone()),
+        })
+    }
+
+    pub(super) fn write(&self, facts: &Facts<'_>, finding: &mut Finding) {
+        let Some((cause, remedy)) = self.describe(facts, finding) else {
+            if matches!(self.cause, Cause::Check { cites_fact: true, .. })
+                && self.rank.confidence == Confidence::Medium
+                && let Some(clause) = finding.summary.cause_mut()
+            {
+                *clause = say!("probably because {}", *clause);
+            }
+            return;
+        };
+        self.quote(facts, finding);
+        let keeps_remedy = match &self.cause {
+            Cause::Message { meaning, .. } => meaning.message.restart_cures && !only_looks(&finding.remedy),
+            // The check has said so itself.
+            Cause::Missing(..) if remedy.summary == finding.remedy.summary => return,
+            _ => false,
+        };
+        if !keeps_remedy {
+            finding.remedy = remedy.followed_by(&finding.remedy);
+        }
+        // A generic message is no cause: it stays among the alternatives, and its remedy says what to check.
+        if self.rank.specificity == Specificity::Specific {
+            finding.summary = because(finding.summary.clone(), &cause, self.rank.confidence);
+            finding.has_reason = true;
+        }
+        if self.lacks_lease() {
             finding.severity = Severity::Critical;
         }
-        let from = self.evidence.from.clone();
-        let words = self.words(facts, finding);
-        let mut looked = self.looked(facts, finding).unwrap_or_default();
-        looked.retain(|evidence| *evidence != self.evidence);
-        // That a field is not set says less than what the check has seen.
-        finding.evidence.extend(looked.extract_if(.., |evidence| evidence.excerpt.ends_with(NOT_SET)));
-        let first: Vec<Evidence> = self.beside.into_iter().chain([self.evidence]).chain(looked).collect();
+    }
+
+    /// Puts its evidence first.
+    fn quote(&self, facts: &Facts<'_>, finding: &mut Finding) {
+        let mut first: Vec<Evidence> = Vec::new();
+        for evidence in self.cited(facts, finding) {
+            // That a field is not set says less than what the check has seen.
+            let is_minor = !first.is_empty() && evidence.excerpt.ends_with(NOT_SET);
+            let list = if is_minor { &mut finding.evidence } else { &mut first };
+            if !list.contains(&evidence) {
+                list.push(evidence);
+            }
+        }
         finding.evidence.retain(|evidence| !first.contains(evidence));
         finding.evidence.splice(..0, first);
-        finding.has_reason |= !matches!(self.why, Why::Unknown);
-        let (why, remedy) = match self.why {
-            Why::Known(Meaning { message, .. }) => {
-                let why = message.means.text(&words);
-                if message.restart_cures && !only_looks(&finding.remedy) {
-                    finding.summary = because(finding.summary.clone(), why);
-                    return;
-                }
-                let changes: Option<Vec<Change>> = message.fix.iter().map(|it| it.change(&words)).collect();
-                let remedy = cure_by(&message.cure, &message.run, &words);
-                (why, remedy.changing(facts, changes.unwrap_or_default()))
-            }
-            Why::Missing(object, origin) => {
-                let remedy = cure_by(&origin.cure, &origin.run, &words);
-                // The check has said so itself.
-                if remedy.summary == finding.remedy.summary {
-                    return;
-                }
-                (say!("{} does not exist, or lacks what is needed from it", object), remedy)
-            }
-            Why::OfRelease(fault) => (fault.means.text(&words), cure_by(&fault.cure, &fault.run, &words)),
-            Why::Misdirected(binding) => (binding.told(), binding.remedy()),
-            Why::Refused(words, remedy) => (words, remedy),
-            Why::Died(function, field) => died(facts, &from, &function, field),
-            Why::Hangs(container, minutes) => silence::told(&from, &container, minutes),
-            Why::Unknown => return,
-        };
-        finding.summary = because(finding.summary.clone(), why);
-        finding.remedy = remedy.followed_by(&finding.remedy);
     }
+
+    /// Without its lease a controller does nothing at all.
+    fn lacks_lease(&self) -> bool {
+        let is_of_lease = |evidence: &Evidence| refusal(&evidence.excerpt).is_some_and(|it| it.is_of_lease());
+        matches!(self.cause, Cause::Rule { id: PERMISSION_DENIED, .. }) && self.evidence.iter().any(is_of_lease)
+    }
+}
+
+/// What is broken, and why. The cause replaces the check's own guess or bare error, if the summary has one.
+fn because(mut broken: Text, cause: &Text, confidence: Confidence) -> Text {
+    let is_sure = confidence == Confidence::High;
+    if let Some(clause) = broken.cause_mut() {
+        *clause = if is_sure { cause.clone() } else { say!("probably because {}", cause) };
+        return broken;
+    }
+    if is_sure { say!("{}, because {}", broken, cause) } else { say!("{}, probably because {}", broken, cause) }
 }
 
 impl Remedy {
     /// With changes that are the whole cure, which `fix` can make.
-    fn changing(mut self, facts: &Facts<'_>, changes: Vec<Change>) -> Self {
+    pub(super) fn changing(mut self, facts: &Facts<'_>, changes: Vec<Change>) -> Self {
         let Ok(cluster) = facts.cluster() else { return self };
         if changes.is_empty() {
             return self;
@@ -79,39 +163,6 @@ impl Remedy {
         let steps = open.current_steps();
         let acts = steps.iter().filter(|step| open.is_open && step.acts_now() && !known.contains(step));
         self.steps(acts.map(|step| step.clone().when("when that is repaired")))
-    }
-}
-
-/// A program that ends itself in its own code has a defect there, which a field may wake, or was given broken data.
-fn died(facts: &Facts<'_>, log: &str, function: &str, path: Option<Vec<String>>) -> (Text, Remedy) {
-    match path.map(|path| (path.join("."), Change { subject: Subject::CephCluster, path, value: None })) {
-        Some((field, change)) => (
-            say!("it crashes in {}, where it reads {} of the CephCluster: a bug in this release", function, field),
-            Remedy::guided(say!(
-                "Remove {} from the CephCluster for now; set it again with a newer release that does not have this bug",
-                field
-            ))
-            .changing(facts, vec![change]),
-        ),
-        None => {
-            let remedy = Remedy::advice(say!(
-                "Update to the newest patch release, which may fix the bug. If it crashes there, too, its data is damaged: search the product's issues for the function's name before you recreate anything"
-            ));
-            let update = facts.cluster().ok().and_then(|cluster| update(cluster, log));
-            let remedy = remedy.steps(update.map(|update| update.when("with that release")));
-            (say!("it crashes in {}: usually a bug in this release", function), remedy)
-        }
-    }
-}
-
-/// The command that gives another release to the program of a log, if that is Rook or Ceph.
-fn update(cluster: &Cluster, log: &str) -> Option<Command> {
-    match log.rsplit('/').next()? {
-        OPERATOR => Some(upgrade(&cluster.operator_ns, "<release>")),
-        "mon" | "mgr" | "osd" | "mds" | "rgw" => {
-            Some(Command::disrupts(patch_cluster(cluster, r#""cephVersion":{"image":"<image>"}"#)))
-        }
-        _ => None,
     }
 }
 
@@ -136,14 +187,4 @@ fn by_hand(cluster: &Cluster, change: &Change) -> Option<Command> {
         }
         _ => None,
     }
-}
-
-/// What is broken, and why. A reason that the check itself gave was only its guess, or the bare error.
-fn because(mut broken: Text, why: Text) -> Text {
-    if broken.template.ends_with(": {}") && matches!(broken.args.last(), Some(Arg::Text(_) | Arg::Phrase(_))) {
-        broken.args.pop();
-        broken.args.push(Arg::Text(why));
-        return broken;
-    }
-    say!("{}, because {}", broken, why)
 }

@@ -52,6 +52,6 @@ pub(super) fn behind_trace<'s>(sayings: &'s [Saying], fault: &'s Saying) -> &'s 
         let is_name = name.chars().all(|c| c.is_ascii_alphanumeric() || "._".contains(c));
         is_name && (name.ends_with("Error") || name.ends_with("Exception"))
     };
-    let of_log = sayings.iter().filter(|saying| saying.evidence.from == fault.evidence.from);
+    let of_log = sayings.iter().filter(|saying| saying.evidence.source() == fault.evidence.source());
     of_log.skip_while(|saying| !std::ptr::eq(*saying, fault)).find(names_error).unwrap_or(fault)
 }

@@ -30,10 +30,9 @@ fn elsewhere<'p>(pod: &'p Pod, container: &'p Container, line: &str) -> Option<E
 /// That a container takes a path of the node for one of its own, and how it gets the folder there.
 pub(super) fn behind(facts: &Facts<'_>, saying: &Saying) -> Option<(Text, Remedy)> {
     let line = &saying.evidence.excerpt;
-    let pods = if misses_a_file(line) { facts.at_hand::<Pod>() } else { return None };
-    let pod = pods.into_iter().find(|pod| saying.said_in.contains(&pod.metadata.name))?;
+    let pod = if misses_a_file(line) { saying.pod(facts)? } else { return None };
     let containers = || pod.containers().map(|(container, _)| container);
-    let container = containers().find(|it| saying.said_in.contains(&it.name))?;
+    let container = containers().find(|it| saying.names().contains(&it.name.as_str()))?;
     let Elsewhere { folder, mount } = elsewhere(pod, container, line)?;
     let (kind, name) = pod.workload()?;
     let ns = &pod.metadata.namespace;

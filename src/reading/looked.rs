@@ -56,7 +56,7 @@ fn of_pods(facts: &Facts<'_>, ns: &str, labels: &str) -> Result<Vec<Evidence>, G
     let ill = rows.iter().filter(|row| !row.is_well() && !row.is_done() && !row.is_replaced()).take(PODS);
     let said = facts.each(ill.clone(), |facts, row| of_pod(facts, ns, &row.name))?;
     let faults = said.seen.into_iter().filter_map(|(_, said)| {
-        said.into_iter().rev().find(|saying| !saying.is_of_log || is_fault(&saying.evidence.excerpt))
+        said.into_iter().rev().find(|saying| !saying.is_of_log() || is_fault(&saying.evidence.excerpt))
     });
     Ok(faults.map(|saying| saying.evidence).chain(ill.map(|row| Evidence::pod_row(row, ns))).collect())
 }

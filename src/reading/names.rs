@@ -27,7 +27,7 @@ pub(super) fn around(facts: &Facts<'_>, finding: &Finding) -> Words {
 /// The same, and the volume, pool or network that these words about the finding mean.
 pub(super) fn meant(facts: &Facts<'_>, finding: &Finding, said: &Evidence) -> Words {
     let mut words = around(facts, finding);
-    let text = format!("{} {}", said.from, said.excerpt);
+    let text = format!("{} {}", said.source().names().join(" "), said.excerpt);
     for (word, names) in candidates(facts, finding) {
         let Some(name) = choose(names, &text) else { continue };
         match name.split_once('/') {
@@ -112,7 +112,7 @@ fn pod_name<'n>(object: &'n ObjectRef, said: &'n Evidence) -> Option<&'n str> {
     let is_its = |name: &&str| name.strip_prefix(&object.name).is_some_and(|rest| rest.starts_with('-'));
     match object.kind.as_str() {
         "Pod" => Some(&object.name),
-        "Deployment" | "DaemonSet" | "Job" => said.from.split([' ', '/']).find(is_its),
+        "Deployment" | "DaemonSet" | "Job" => said.source().pod().filter(is_its),
         _ => None,
     }
 }

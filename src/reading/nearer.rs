@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::is_fault;
+use super::candidate::Proximity;
+use super::faults::is_fault;
 use super::sayings::{PODS, Saying, gather, labels, lately, of_controller};
 use crate::check::{Evidence, Finding, Place};
 use crate::checks::opr::{OPERATOR, operator_log};
@@ -15,23 +16,24 @@ use crate::objects::kube::Deployment;
 use crate::state::State;
 
 /// Whether something may stand nearer to the cause of a finding than the remedy that its check has proved.
-pub fn is_looked_for(state: State) -> bool {
+pub(super) fn is_looked_for(state: State) -> bool {
     [State::Requests, State::MonStore].contains(&state)
 }
 
 /// What is said of the volumes that a finding names, of the daemons that are slow, and of space that is not given back.
-pub fn of(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<Vec<Saying>, Gap> {
+pub(super) fn of(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<Vec<Saying>, Gap> {
     let of_state = match state {
         State::Requests | State::MonStore => of_daemons(facts, finding),
         State::Space | State::PoolSpace => of_trash(facts),
         _ => Ok(Vec::new()),
     };
-    gather([of_volumes(facts, finding), of_state])
+    let said = gather([of_volumes(facts, finding), of_state])?;
+    Ok(said.into_iter().map(|saying| saying.at(Proximity::Backend)).collect())
 }
 
 /// Programs write `see kube-ovn-controller logs to find errors`: those that are named so are Deployments or DaemonSets, and
 /// what they said lately is read of their pods; of all of a Deployment, as only one of several leads.
-pub fn of_named_logs(facts: &Facts<'_>, finding: &Finding, sayings: &[Saying]) -> Result<Vec<Saying>, Gap> {
+pub(super) fn of_named_logs(facts: &Facts<'_>, finding: &Finding, sayings: &[Saying]) -> Result<Vec<Saying>, Gap> {
     let named: BTreeSet<&str> = sayings.iter().filter_map(|saying| named_log(&saying.evidence.excerpt)).collect();
     gather(named.into_iter().take(PODS).map(|name| {
         let deployments: &[Deployment] = facts.list(None, Select::field(format!("metadata.name={name}")))?;
@@ -50,7 +52,8 @@ pub fn of_named_logs(facts: &Facts<'_>, finding: &Finding, sayings: &[Saying]) -
         let near = rows.iter().filter(|row| !row.is_replaced() && node.is_none_or(|node| row.node == node));
         gather(near.map(|row| {
             let log = facts.log(ns, &row.name, &container.name)?;
-            Ok(said(lately(log), ns, &row.name, &container.name))
+            let said = said(lately(log), ns, &row.name, &container.name);
+            Ok(said.into_iter().map(|saying| saying.at(Proximity::Referenced)).collect())
         }))
     }))
 }

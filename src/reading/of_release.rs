@@ -1,17 +1,18 @@
-//! Known faults of a release that no message tells of, and whose effect a check sees.
+//! Known bugs of a version that log nothing, and whose effect a check sees.
 
-use super::{Reading, Why, names};
-use crate::check::{Check, Evidence, Finding};
+use super::candidate::{Candidate, Cause, Proximity};
+use super::{Found, names};
+use crate::check::{Confidence, Evidence};
 use crate::checks::known::shown;
 use crate::facts::{Facts, Gap};
 use crate::knowledge::{self, Versions};
 
-/// The fault behind a finding. One that is found by itself is IMG009's.
-pub(super) fn behind(
+/// The bug behind a finding. One that is found by itself is IMG009's. Its conditions show that it can occur, not that it has.
+pub(super) fn candidate(
     facts: &Facts<'_>,
-    (check, finding): &(&'static Check, Finding),
+    (check, finding): &Found,
     versions: &Versions,
-) -> Result<Option<Reading>, Gap> {
+) -> Result<Option<Candidate>, Gap> {
     let Some(object) = finding.objects.first() else { return Ok(None) };
     let words = names::around(facts, finding);
     let faults = knowledge::all().faults().iter().filter(|fault| {
@@ -21,9 +22,10 @@ pub(super) fn behind(
     let looked = facts.each(faults, |facts, fault| shown(facts, fault, &words))?;
     let found = looked.seen.into_iter().find_map(|(fault, evidence)| Some((fault, evidence?)));
     Ok(found.map(|(fault, mut evidence)| {
-        let proof: Option<Evidence> = evidence.pop();
-        let beside = evidence.pop();
-        let evidence = proof.unwrap_or_else(|| Evidence::field(object, "", ""));
-        Reading { why: Why::OfRelease(fault), evidence, beside, is_aside: false }
+        let proof = evidence.pop().unwrap_or_else(|| Evidence::field(object, "", ""));
+        let mut candidate = Candidate::specific(Cause::Bug(fault), proof, Confidence::Medium, Proximity::Object);
+        candidate.evidence.extend(evidence.pop());
+        candidate.rank.lasts = true;
+        candidate
     }))
 }

@@ -1,6 +1,6 @@
 //! What the words of a paste mean, where too little was pasted for a check.
 
-use super::is_fault;
+use super::faults::is_fault;
 use crate::facts::Cluster;
 use crate::facts::pieces::Said;
 use crate::knowledge::{self, Versions, Words};

@@ -4,29 +4,35 @@ use std::collections::BTreeSet;
 
 use jiff::SignedDuration;
 
-use super::{is_fault, is_routine, mounted, silence};
+use super::candidate::Proximity;
+use super::faults::{is_fault, is_routine};
+use super::{mounted, related, scheduler, silence};
 use crate::activity::{OperatorLog, of_event};
-use crate::check::{Activity, Evidence, Finding, ObjectRef};
+use crate::check::{Activity, Check, Evidence, Finding, ObjectRef};
 use crate::checks::csi::plugins;
+use crate::checks::node::unschedulable;
 use crate::checks::opr::{OPERATOR, operator_log};
 use crate::checks::refusal::refusal;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both};
-use crate::objects::kube::{ContainerStatus, DaemonSet, Deployment, Event, Pod};
+use crate::objects::kube::{ContainerStatus, DaemonSet, Deployment, Event, Pod, condition};
 use crate::products::ceph_csi::MANAGER;
 
-/// Words, where they stand, and the names of those who say them.
-pub struct Saying {
+/// A message, and where it was found.
+pub(super) struct Saying {
     pub evidence: Evidence,
-    pub said_in: Vec<String>,
-    pub is_of_log: bool,
+    pub proximity: Proximity,
+    /// The container whose status it is.
+    pub container: Option<String>,
+    /// The message as it applies to the object, if that is not the quotation.
+    pub applied: Option<String>,
     /// Whether its program went on after it, and failed at something else.
     pub is_aside: bool,
-    /// Whether its program ended after it.
+    /// Whether its program exited after it.
     pub is_last: bool,
     /// What is mounted where its program misses a file.
     pub misses: Option<ObjectRef>,
-    /// For how many minutes its program hangs, if these are its last words.
-    pub silent_for: Option<i64>,
+    /// How long its program has hung, if this is its last line.
+    pub silent_for: Option<SignedDuration>,
 }
 
 /// Objects of one kind in a finding that are looked at: the others have the same fault.
@@ -34,7 +40,7 @@ const OBJECTS: usize = 2;
 /// Objects of one finding that are looked at in all.
 const AT_MOST: usize = 5;
 /// Pods of one workload that are looked at.
-pub(super) const PODS: usize = 2;
+pub(super) const PODS: usize = 3;
 /// What an operator that tries again and again still says.
 const LATELY: SignedDuration = SignedDuration::from_mins(20);
 
@@ -42,33 +48,66 @@ const LATELY: SignedDuration = SignedDuration::from_mins(20);
 const OFTEN: u32 = 5;
 const RESTLESS: SignedDuration = SignedDuration::from_hours(2);
 
+/// By this name in `in`, a fact counts only for the last line of a container that hangs.
+const HANGS: &str = "hangs";
+
 impl Saying {
-    /// The source of an evidence names who says it: `log of ns/pod/container`, `event Failed of Pod x`.
     pub fn of(evidence: &Evidence) -> Self {
-        let said_in = evidence.from.split([' ', '/']).map(str::to_owned).collect();
-        let is_of_log = evidence.from.starts_with("log of ");
         Self {
             evidence: evidence.clone(),
-            said_in,
-            is_of_log,
+            proximity: Proximity::Object,
+            container: None,
+            applied: None,
             is_aside: false,
             is_last: false,
             misses: None,
             silent_for: None,
         }
     }
+
+    pub fn at(self, proximity: Proximity) -> Self {
+        Self { proximity, ..self }
+    }
+
+    /// What facts are matched against.
+    pub fn text(&self) -> &str {
+        self.applied.as_deref().unwrap_or(&self.evidence.excerpt)
+    }
+
+    /// Who says it.
+    pub fn names(&self) -> Vec<&str> {
+        let mut names = self.evidence.source().names();
+        names.extend(self.container.as_deref().into_iter().chain(self.silent_for.map(|_| HANGS)));
+        names
+    }
+
+    pub fn is_of_log(&self) -> bool {
+        self.evidence.source().is_log()
+    }
+
+    /// The pod that it is from, if that has been read.
+    pub fn pod<'s>(&self, facts: &Facts<'s>) -> Option<&'s Pod> {
+        let name = self.evidence.source().pod()?;
+        facts.at_hand::<Pod>().into_iter().find(|pod| pod.metadata.name == name)
+    }
 }
 
-/// Everything that is said about the objects of a finding.
-pub fn about(facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Saying>, Gap> {
+/// Everything current that is said about the objects of a finding.
+pub(super) fn about(facts: &Facts<'_>, check: &Check, finding: &Finding) -> Result<Vec<Saying>, Gap> {
     let objects = &finding.objects;
     let is_new = |at: usize| objects[..at].iter().filter(|other| other.kind == objects[at].kind).count() < OBJECTS;
-    let looked_at = (0..objects.len()).filter(|at| is_new(*at)).take(AT_MOST);
+    let looked_at = (0..objects.len()).filter(|at| is_new(*at)).take(AT_MOST).map(|at| {
+        let mut said = about_object(facts, &objects[at])?;
+        if objects[at].kind == "CephCluster" {
+            said.retain(|saying| related::concerns_cluster(check, finding, saying.text()));
+        }
+        said.into_iter().map(|saying| scheduler::applied(facts, saying)).collect()
+    });
     // What a volume needs on a node its plugin there does.
     let node = finding.at.iter().find_map(|place| place.as_node());
     let drivers = objects.iter().filter(|object| object.kind == "CSIDriver").take(1);
     let on_node = drivers.filter_map(|driver| Some(of_node_plugin(facts, &driver.name, node?)));
-    gather(looked_at.map(|at| about_object(facts, &objects[at])).chain(on_node))
+    gather(looked_at.chain(on_node))
 }
 
 fn about_object(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Saying>, Gap> {
@@ -76,7 +115,14 @@ fn about_object(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Saying>, Ga
     let said = match object.kind.as_str() {
         "Pod" => of_pod(facts, ns, name),
         "Deployment" => match facts.object::<Deployment>(ns, name)? {
-            Some(deployment) => of_pods(facts, ns, &labels(&deployment.spec.selector.match_labels)),
+            Some(deployment) => {
+                let failure =
+                    condition(&deployment.status.conditions, "ReplicaFailure").filter(|it| it.status == "True");
+                let failure =
+                    failure.map(|it| Evidence::field(object, "status.conditions[ReplicaFailure]", &it.message));
+                let pods = of_pods(facts, ns, &labels(&deployment.spec.selector.match_labels));
+                gather([pods, Ok(failure.iter().map(Saying::of).collect())])
+            }
             None => Ok(Vec::new()),
         },
         "DaemonSet" => match facts.object::<DaemonSet>(ns, name)? {
@@ -121,14 +167,17 @@ fn of_pods(facts: &Facts<'_>, ns: &str, labels: &str) -> Result<Vec<Saying>, Gap
 pub(super) fn of_pod(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Vec<Saying>, Gap> {
     let pod = facts.pod(ns, name)?;
     let object = ObjectRef::of::<Pod>(&pod.metadata);
-    let mut said = Vec::new();
+    // Conditions outlive the Events.
+    let unplaced =
+        unschedulable(pod).map(|it| Evidence::field(&object, "status.conditions[PodScheduled]", &it.message));
+    let mut said = Vec::from_iter(unplaced.iter().map(Saying::of));
     for status in pod.statuses() {
         let field = format!("container {}", status.name);
         let waits = status.state.waiting.as_ref().filter(|waiting| waiting.reason != "CrashLoopBackOff");
         let waits = waits.map(|waiting| format!("{} {}", waiting.reason, waiting.message));
         let ended = status.terminated().filter(|end| end.exit_code != 0);
         let ended = ended.map(|end| format!("{} exit code {} {}", end.reason, end.exit_code, end.message));
-        said.extend(waits.into_iter().chain(ended).map(|words| said_by(pod, &status.name, &object, &field, words)));
+        said.extend(waits.into_iter().chain(ended).map(|words| said_by(&status.name, &object, &field, words)));
     }
     let is_read = !is_an_application(facts, pod);
     let ends = |status: &&ContainerStatus| is_read && has_ended(facts, status);
@@ -143,12 +192,13 @@ pub(super) fn of_pod(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Vec<Sayi
         });
         Ok(said.collect())
     });
-    // One that runs and never gets ready may wait for what it has no right to, or for what a step before it did not do.
+    // One that runs and never gets Ready may lack a permission, log an error, or miss what an init container did not do.
     let waits = |status: &&ContainerStatus| {
         is_read && !status.ready && status.restart_count == 0 && status.state.running.is_some()
     };
     let refused = pod.statuses().filter(waits).map(|status| {
-        let refused = lately(facts.log(ns, name, &status.name)?).filter(|line| refusal(&line.text).is_some());
+        let is_error = |text: &str| refusal(text).is_some() || (is_fault(text) && has_had_time(facts, pod));
+        let refused = lately(facts.log(ns, name, &status.name)?).filter(|line| is_error(&line.text));
         Ok(refused.map(|line| Saying::of(&Evidence::log(ns, name, &status.name, line))).collect())
     });
     let is_waiting = pod.status.container_statuses.iter().any(|status| waits(&status)) && has_had_time(facts, pod);
@@ -177,7 +227,8 @@ fn has_had_time(facts: &Facts<'_>, pod: &Pod) -> bool {
 fn has_ended(facts: &Facts<'_>, status: &ContainerStatus) -> bool {
     let last = status.last_state.terminated.as_ref().and_then(|end| end.finished_at);
     let is_restless = || last.is_some_and(|at| facts.now().duration_since(at) <= RESTLESS);
-    if status.ready { status.restart_count >= OFTEN && is_restless() } else { status.restart_count > 0 }
+    let has_failed = status.state.terminated.as_ref().is_some_and(|end| end.exit_code != 0);
+    if status.ready { status.restart_count >= OFTEN && is_restless() } else { status.restart_count > 0 || has_failed }
 }
 
 /// What an application logs is its owner's, and says little about the storage below it.
@@ -187,9 +238,8 @@ fn is_an_application(facts: &Facts<'_>, pod: &Pod) -> bool {
     !is_ours && pod.spec.volumes.iter().any(|volume| !volume.persistent_volume_claim.claim_name.is_empty())
 }
 
-fn said_by(pod: &Pod, container: &str, object: &ObjectRef, field: &str, words: String) -> Saying {
-    let said_in = vec![pod.metadata.name.clone(), container.to_owned()];
-    Saying { said_in, ..Saying::of(&Evidence::field(object, field, words)) }
+fn said_by(container: &str, object: &ObjectRef, field: &str, words: String) -> Saying {
+    Saying { container: Some(container.to_owned()), ..Saying::of(&Evidence::field(object, field, words)) }
 }
 
 /// The log of the run that ended.
@@ -277,14 +327,16 @@ fn of_operator(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Saying>, Gap
     let Some((pod, log)) = operator_log(facts)? else { return Ok(Vec::new()) };
     let lines: Vec<&LogLine> = if always { log.lines.iter().collect() } else { lately(log).collect() };
     let faults = lines.into_iter().filter(|line| line.text.contains(" E | ") || line.text.contains(" W | "));
-    let said = faults.filter(|line| names.iter().any(|name| line.text.contains(name)));
+    let said = faults.filter(|line| names.iter().any(|name| name.is_empty() || related::has_word(&line.text, name)));
     let ns = &facts.cluster()?.operator_ns;
     let said = OperatorLog::new(facts, log).current(facts, said)?;
-    Ok(said.into_iter().map(|line| Saying::of(&Evidence::log(ns, &pod.name, OPERATOR, line))).collect())
+    let saying = |line| Saying::of(&Evidence::log(ns, &pod.name, OPERATOR, line)).at(Proximity::Operator);
+    Ok(said.into_iter().map(saying).collect())
 }
 
-/// `rook-ceph-osd-3` is `OSD 3 ` and `osd.3 `, too.
+/// `rook-ceph-osd-3` is `OSD 3` and `osd.3`, too.
 fn as_operator_says(deployment: &str) -> Vec<String> {
-    let osd = deployment.strip_prefix("rook-ceph-osd-").map(|id| [format!("OSD {id} "), format!("osd.{id} ")]);
-    osd.into_iter().flatten().chain([deployment.to_owned()]).collect()
+    deployment
+        .strip_prefix("rook-ceph-osd-")
+        .map_or_else(|| vec![deployment.to_owned()], |id| related::daemon("osd", id))
 }

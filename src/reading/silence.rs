@@ -1,49 +1,85 @@
-//! An init container that is not done, and has said nothing for minutes: it waits for what its last line asked for.
+//! An init container that is not done and logs nothing more: it waits for what its last line asked for.
 
 use jiff::SignedDuration;
 
+use super::candidate::{Candidate, Cause, Proximity};
 use super::sayings::Saying;
-use crate::check::{Evidence, Remedy, Text};
-use crate::facts::{Facts, Gap};
+use crate::check::{Confidence, Evidence, Remedy, Source, Text};
+use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::{ContainerStatus, Pod};
 use crate::shell::Command;
 use crate::{plural, say};
 
-/// Longer than a step takes that ends.
+/// Longer than any step takes that ends.
 const LONG: SignedDuration = SignedDuration::from_mins(4);
-/// By this name facts tell that a line counts only as the last words of somebody who hangs.
-const HANGS: &str = "hangs";
+/// Longer than mons with a quorum take to answer.
+const NO_ANSWER: SignedDuration = SignedDuration::from_secs(30);
+/// How the shell traces a call of the Ceph CLI.
+const CEPH_CALL: &str = "+ ceph ";
 
-/// What it said last, if that is long ago.
+/// Its last line, if that is long ago.
 pub(super) fn of(facts: &Facts<'_>, pod: &Pod, status: &ContainerStatus) -> Result<Option<Saying>, Gap> {
-    let is_silent = |since| facts.now().duration_since(since) >= LONG;
+    let age = |since| facts.now().duration_since(since);
     let running = status.state.running.as_ref().and_then(|running| running.started_at);
-    if status.ready || status.restart_count > 0 || !running.is_some_and(is_silent) {
+    if status.ready || status.restart_count > 0 || running.is_none_or(|since| age(since) < NO_ANSWER) {
         return Ok(None);
     }
     let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
     let Some(line) = facts.log(ns, name, &status.name)?.lines.last() else { return Ok(None) };
-    if !line.at.is_some_and(is_silent) {
-        return Ok(None);
-    }
-    let saying = Saying::of(&Evidence::log(ns, name, &status.name, line));
-    let minutes = line.at.map(|at| facts.now().duration_since(at).as_mins());
-    let said_in = saying.said_in.iter().cloned().chain([HANGS.to_owned()]).collect();
-    Ok(Some(Saying { said_in, silent_for: minutes, ..saying }))
+    let patience = if line.text.starts_with(CEPH_CALL) { NO_ANSWER } else { LONG };
+    let silent_for = line.at.map(age).filter(|silent_for| *silent_for >= patience);
+    Ok(silent_for.map(|_| Saying { silent_for, ..Saying::of(&Evidence::log(ns, name, &status.name, line)) }))
 }
 
-/// The reason, where nobody knows what its last words mean.
-pub(super) fn told(log: &str, container: &str, minutes: i64) -> (Text, Remedy) {
-    let minutes = plural!(usize::try_from(minutes).unwrap_or_default(), "1 minute", "{} minutes");
-    let why = say!("its container {} hangs: it has said nothing for {}", container, minutes);
+/// The first container that hangs.
+pub(super) fn candidate(facts: &Facts<'_>, sayings: &[Saying]) -> Result<Option<Candidate>, Gap> {
+    let Some((saying, silent_for)) = sayings.iter().find_map(|saying| Some((saying, saying.silent_for?))) else {
+        return Ok(None);
+    };
+    let Source::Log { ns, pod, container } = saying.evidence.source() else { return Ok(None) };
+    // Ceph answers only with a quorum.
+    let has_quorum = saying.text().starts_with(CEPH_CALL) && optional(facts.ceph_status())?.is_some();
+    let (id, (cause, remedy)) = match has_quorum {
+        true => ("init-container-cannot-reach-mons", without_mons(facts, facts.pod(ns, pod)?, container, silent_for)?),
+        false if silent_for >= LONG => ("init-container-hangs", hanging(ns, pod, container, silent_for)),
+        false => return Ok(None),
+    };
+    let cause = Cause::Rule { id, cause, remedy: Box::new(remedy) };
+    Ok(Some(Candidate::specific(cause, saying.evidence.clone(), Confidence::Medium, Proximity::Object)))
+}
+
+/// The mons answer others, so the fault is on the way from this node.
+fn without_mons(facts: &Facts<'_>, pod: &Pod, container: &str, waited: SignedDuration) -> Result<(Text, Remedy), Gap> {
+    let (node, seconds) = (&pod.spec.node_name, waited.as_secs());
+    let probe = Command::reads("kubectl rookdoctor probe");
+    if pod.spec.host_network || !facts.ceph_cluster()?.spec.network.provider.is_empty() {
+        let cause = say!(
+            "{} cannot reach the mons: they have a quorum, but the init container {} has waited {} s for them",
+            node,
+            container,
+            seconds
+        );
+        let remedy = say!("check the route and the firewall from {} to ports 3300 and 6789 of the mons", node);
+        return Ok((cause, Remedy::guided(remedy).step(probe)));
+    }
+    let cause = say!(
+        "{} cannot reach the ClusterIPs of the mons: they have a quorum, but the init container {} has waited {} s for them",
+        node,
+        container,
+        seconds
+    );
+    let remedy = say!(
+        "check Service routing on {} (kube-proxy, or the CNI that replaces it), then its firewall; the pod goes on by itself",
+        node
+    );
+    Ok((cause, Remedy::guided(remedy).step(probe)))
+}
+
+fn hanging(ns: &str, pod: &str, container: &str, silent_for: SignedDuration) -> (Text, Remedy) {
+    let minutes = plural!(usize::try_from(silent_for.as_mins()).unwrap_or_default(), "1 minute", "{} minutes");
+    let cause = say!("its container {} hangs: it has said nothing for {}", container, minutes);
     let remedy = Remedy::guided(say!(
         "Delete the pod once; if it stops at the same log line again, restart the node, which frees disks and volumes that hang. What it waits for does not answer: a disk, a mapped volume, Ceph or a service of the node"
     ));
-    let pod = log.strip_prefix("log of ").and_then(|path| path.rsplit_once('/')?.0.split_once('/'));
-    (
-        why,
-        pod.iter().fold(remedy, |remedy, (ns, pod)| {
-            remedy.step(Command::disrupts(format!("kubectl -n {ns} delete pod {pod}")))
-        }),
-    )
+    (cause, remedy.step(Command::disrupts(format!("kubectl -n {ns} delete pod {pod}"))))
 }

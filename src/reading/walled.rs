@@ -7,7 +7,7 @@ use ipnet::IpNet;
 use super::sayings::Saying;
 use crate::check::{ObjectRef, Remedy, Text};
 use crate::facts::{Facts, Gap, Select, Settled};
-use crate::objects::kube::{NetworkPolicy, Pod, PolicyRule};
+use crate::objects::kube::{NetworkPolicy, PolicyRule};
 use crate::say;
 use crate::shell::Command;
 
@@ -33,8 +33,7 @@ fn admits(rule: &PolicyRule, api: IpAddr) -> bool {
 /// The policy that forbids it, and what lets the pod through.
 pub(super) fn behind(facts: &Facts<'_>, saying: &Saying) -> Result<Option<(Text, Remedy)>, Gap> {
     let Some(api) = unanswered(&saying.evidence.excerpt) else { return Ok(None) };
-    let pods = facts.at_hand::<Pod>();
-    let Some(pod) = pods.into_iter().find(|pod| saying.said_in.contains(&pod.metadata.name)) else { return Ok(None) };
+    let Some(pod) = saying.pod(facts) else { return Ok(None) };
     let ns = &pod.metadata.namespace;
     let Ok(policies) = facts.list::<NetworkPolicy>(Some(ns), Select::all()).settled()? else { return Ok(None) };
     let governs = |it: &&NetworkPolicy| {
@@ -47,7 +46,10 @@ pub(super) fn behind(facts: &Facts<'_>, saying: &Saying) -> Result<Option<(Text,
     }
     let object = ObjectRef::of::<NetworkPolicy>(&first.metadata);
     let why = say!("{} does not let it reach the API server ({}): no egress rule admits that", object, api);
-    let patch = r#"[{"op":"add","path":"/spec/egress/-","value":{"ports":[{"port":443,"protocol":"TCP"},{"port":6443,"protocol":"TCP"}]}}]"#;
+    let rule = r#"{"ports":[{"port":443,"protocol":"TCP"},{"port":6443,"protocol":"TCP"}]}"#;
+    // Nothing can be appended to a list that is not there.
+    let (path, value) = if first.spec.egress.is_empty() { ("", format!("[{rule}]")) } else { ("/-", rule.to_owned()) };
+    let patch = format!(r#"[{{"op":"add","path":"/spec/egress{path}","value":{value}}}]"#);
     let remedy = Remedy::guided(say!(
         "Add an egress rule for the API server (443 and 6443) to the NetworkPolicy {}, or let it govern ingress only; the pod then starts by itself",
         first.metadata.name

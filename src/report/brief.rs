@@ -8,7 +8,13 @@ use textwrap::core::display_width;
 use crate::clean::telling;
 
 /// What ends a part of a sentence that can stand alone, the strongest first.
-const ENDS: &[&[&str]] = &[&[". ", "。"], &["; ", "；"], &[", because ", "，因为"], &[": ", "：", " ("], &[", ", "，"]];
+const ENDS: &[&[&str]] = &[
+    &[". ", "。"],
+    &["; ", "；"],
+    &[", because ", ", probably because ", "，因为", "，可能因为"],
+    &[": ", "：", " ("],
+    &[", ", "，"],
+];
 
 /// At most so many columns: whole, or up to an end that leaves more than a third of the room filled.
 pub(crate) fn brief(text: &str, room: usize) -> String {
@@ -42,7 +48,10 @@ fn beginning(text: &str, room: usize) -> &str {
 
 /// Only the first thing that a sentence says, to name it among others.
 pub(crate) fn gist(text: &str, room: usize) -> String {
-    let end = ["; ", "；", ", because ", "，因为"].iter().filter_map(|end| text.find(end)).min();
+    let end = ["; ", "；", ", because ", ", probably because ", ": probably because ", "，因为", "，可能因为"]
+        .iter()
+        .filter_map(|end| text.find(end))
+        .min();
     let first = &text[..end.unwrap_or(text.len())];
     if display_width(first) <= room {
         return first.to_owned();

@@ -6,6 +6,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::ask::ask_for;
+use super::explanation::{Alternative, Reason, RecentChange, RuledOut};
 use super::need::need;
 use super::seen::Seen;
 use super::suppressed::Decided;
@@ -163,6 +164,7 @@ fn vitals(vitals: Vitals) -> Vitals {
 
 fn finding(diagnosis: &Diagnosis, at: usize, decided: &mut Decided, lang: Lang) -> Finding {
     let Placed { check, finding, causes, consequences, not_ruled_out, .. } = &diagnosis.findings[at];
+    let explanation = &finding.explanation;
     let id_at = |at: usize| id(&diagnosis.findings[at]);
     Finding {
         id: id_at(at),
@@ -173,6 +175,12 @@ fn finding(diagnosis: &Diagnosis, at: usize, decided: &mut Decided, lang: Lang) 
         severity: finding.severity,
         activity: finding.activity,
         since: finding.since,
+        since_is_lower_bound: explanation.is_since_lower_bound,
+        confidence: explanation.confidence,
+        reason: explanation.reason.as_ref().map(|reason| Reason::of(reason, check.code)),
+        alternatives: explanation.alternatives.iter().map(|it| Alternative::of(it, check.code, lang)).collect(),
+        ruled_out: explanation.ruled_out.iter().map(|it| RuledOut::of(it, lang)).collect(),
+        recent_changes: explanation.recent_changes.iter().map(|it| RecentChange::of(it, lang)).collect(),
         summary: sentence(finding.summary.told(lang)),
         objects: finding.objects.iter().map(Object::of).collect(),
         at: places(finding).into_iter().map(sentence).collect(),
@@ -190,7 +198,7 @@ fn finding(diagnosis: &Diagnosis, at: usize, decided: &mut Decided, lang: Lang) 
     }
 }
 
-fn evidence(evidence: &check::Evidence) -> Evidence {
+pub(super) fn evidence(evidence: &check::Evidence) -> Evidence {
     Evidence {
         from: sentence(&evidence.from),
         field: known(&evidence.field),

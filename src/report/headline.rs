@@ -1,8 +1,8 @@
 //! What every rendering says first: the cause in words, how Ceph is, and the command to run next.
 
 use super::words::{ago, blindness, full_name, left, nothing_seen};
-use super::{Finding, Report, Verdict};
-use crate::check::FixKind;
+use super::{Finding, Remedy, Report, SourceKind, Verdict};
+use crate::check::{Confidence, FixKind};
 use crate::checks::ALL;
 use crate::lang::{Text, listed};
 use crate::shell::quoted;
@@ -11,6 +11,7 @@ use crate::{plural, say};
 
 /// Codes that are named before they are counted.
 const CODES: usize = 4;
+const PROBE: &str = "kubectl rookdoctor probe";
 
 /// The cause in words; where there is none, what is known instead.
 pub(crate) fn headline(report: &Report) -> String {
@@ -68,8 +69,34 @@ pub(super) fn asked(report: &Report) -> Text {
     }
 }
 
-/// The one command to run next: it shows what to do, and asks before it changes anything.
+/// Commands of a remedy that the screen has room for.
+const COMMANDS: usize = 4;
+
+/// Whether the screen shows the commands of a remedy. All or none, as a part of them may do harm.
+pub(super) fn shows_commands(remedy: &Remedy) -> bool {
+    remedy.fix != FixKind::Auto && remedy.commands.len() <= COMMANDS
+}
+
+/// The one command to run next. It leads to something that the screen has not said.
 pub(super) fn next(report: &Report, finding: &Finding) -> String {
+    let is_live = report.cluster.as_ref().is_some_and(|cluster| cluster.source == SourceKind::Live);
+    let needs_probe = finding
+        .remedy
+        .commands
+        .iter()
+        .any(|command| command.starts_with("kubectl rookdoctor") && command.ends_with(" probe"));
+    match finding.confidence {
+        _ if finding.area == "ACC" || !shows_commands(&finding.remedy) => fix_command(report, finding),
+        _ if needs_probe && is_live => PROBE.to_owned(),
+        Confidence::Low if report.timeline.is_none() => "kubectl rookdoctor -v --timeline".to_owned(),
+        // After the remedy: it ends when the cluster is healthy.
+        Confidence::Medium | Confidence::High if is_live => "kubectl rookdoctor --wait --timeout 10m".to_owned(),
+        _ => format!("kubectl rookdoctor explain {}", finding.code),
+    }
+}
+
+/// The command that shows what to do, and asks before it changes anything.
+pub(super) fn fix_command(report: &Report, finding: &Finding) -> String {
     let remedy = &finding.remedy;
     if finding.code == "ACC002" {
         return "kubectl rookdoctor rbac --check".to_owned();
@@ -87,14 +114,23 @@ pub(super) fn next(report: &Report, finding: &Finding) -> String {
     format!("kubectl rookdoctor fix {which}")
 }
 
-/// The same for whoever made the report: it names the cluster as he did.
+/// The same with the flags by which the user named the cluster.
 pub(super) fn next_here(report: &Report, finding: &Finding) -> String {
-    let next = next(report, finding);
+    here(report, finding, next(report, finding))
+}
+
+pub(super) fn fix_command_here(report: &Report, finding: &Finding) -> String {
+    here(report, finding, fix_command(report, finding))
+}
+
+fn here(report: &Report, finding: &Finding, next: String) -> String {
     // What was pasted cannot be mended from here, and is not read twice.
     if report.recording.as_ref().is_some_and(|recording| !recording.pieces.is_empty()) {
         return format!("kubectl rookdoctor explain {}", finding.code);
     }
-    if next.starts_with("kubectl rookdoctor fix") { next + &report.again } else { next }
+    let reads_cluster =
+        ["fix", "probe", "-"].iter().any(|word| next.starts_with(&format!("kubectl rookdoctor {word}")));
+    if reads_cluster { next + &report.again } else { next }
 }
 
 /// `HEALTH_WARN`, `mon 2/3`, `osd 4/6 up`, `34% used`, `PGs 3% unclean`; nothing without a cluster.

@@ -99,6 +99,7 @@ fn kind(report: &Report, failing: &[&Finding]) -> &'static str {
 /// The finding with its evidence, its causes and its remedy, as plain lines.
 fn told(finding: &Finding) -> String {
     let mut lines = vec![format!("{} {}: {}", finding.code, finding.severity.word(), finding.summary)];
+    lines.extend(finding.explanation().iter().map(|line| format!("  {}", line.english())));
     lines.extend(finding.expired_note().map(|note| format!("  {}", note.english())));
     lines.extend(finding.suppressed.as_ref().map(|it| format!("  suppressed: {}", it.told().english())));
     for evidence in &finding.evidence {

@@ -72,11 +72,13 @@ fn verdict(text: &mut String, report: &Report) {
 fn root_cause(text: &mut String, report: &Report, root: &Finding) {
     let lang = report.lang;
     let severity = root.severity.text();
-    let state = root.since.map_or(severity.clone(), |since| say!("{}, since {}", severity, since));
+    let state = root.since.map_or(severity.clone(), |since| say!("{}, {}", severity, root.began(&say!("{}", since))));
     line!(text, "{}", say!("**{}** ({})", plain(&root.summary), state).told(lang));
     if let Some(note) = root.expired_note() {
         line!(text, "\n{}", plain(&note.told(lang)));
     }
+    line!(text, "");
+    root.explanation().iter().for_each(|line| line!(text, "- {}", plain(&line.told(lang))));
     if root.unexplained {
         let alone = say!("A symptom without a cause: none of the checks found what leads to it.");
         line!(text, "\n{}", alone.told(lang));
@@ -86,7 +88,7 @@ fn root_cause(text: &mut String, report: &Report, root: &Finding) {
     }
     line!(text, "\n{}", say!("**What to do:** {}", plain(&root.remedy.summary)).told(lang));
     if root.remedy.fix == FixKind::Auto {
-        fenced(text, "sh", &headline::next(report, root));
+        fenced(text, "sh", &headline::fix_command(report, root));
         line!(text, "\n{}", say!("or by hand").told(lang));
     }
     if !root.remedy.commands.is_empty() {

@@ -41,6 +41,11 @@ pub fn prometheus(document: &Document) -> anyhow::Result<String> {
         suppressed: gauge("suppressed_findings", "Findings that are suppressed, by severity.", &["severity"])?,
         checks: gauge("checks", "Checks by how they ended.", &["status"])?,
         roots: gauge("root_cause", "1 for each root cause; the label finding is the same from run to run.", &ROOT)?,
+        confidence: gauge(
+            "root_cause_confidence",
+            "1 for each root cause, with how well it is established and by which fact or check.",
+            &["code", "finding", "confidence", "reason"],
+        )?,
         maintained: gauge(
             "maintained_root_cause",
             "1 for each root cause that maintenance explains; the labels are those of rookdoctor_root_cause.",
@@ -93,6 +98,7 @@ struct Metrics {
     suppressed: GaugeVec,
     checks: GaugeVec,
     roots: GaugeVec,
+    confidence: GaugeVec,
     maintained: GaugeVec,
     consequences: GaugeVec,
     unseen: GaugeVec,
@@ -107,6 +113,10 @@ impl Metrics {
             gauge.with_label_values(&[context, &[ns, name], labels].concat()).set(value);
         };
         set(&self.exit, &[], report.exit_code.into());
+        for root in report.root_causes.iter().filter_map(|id| report.finding(id)) {
+            let reason = root.reason.as_ref().map_or("", |reason| reason.id.as_str());
+            set(&self.confidence, &[&root.code, &root.id, root.confidence.word(), reason], 1.0);
+        }
         set(&self.observed, &[], report.observed_at.as_second() as f64);
         set(&self.duration, &[], report.stats.duration_ms as f64 / 1000.0);
         for severity in [Severity::Info, Severity::Warning, Severity::Critical] {

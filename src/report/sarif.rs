@@ -73,7 +73,8 @@ fn result(report: &Report, finding: &Finding) -> Value {
         "locations": finding.objects.iter().map(location).collect::<Vec<_>>(),
         // What is the same from run to run, so that a view tells new from known.
         "partialFingerprints": {"finding/v1": finding.id},
-        "properties": {"rootCause": root, "causes": causes, "at": finding.at},
+        "properties": {"rootCause": root, "causes": causes, "at": finding.at, "confidence": finding.confidence,
+            "reason": finding.reason, "alternatives": finding.alternatives},
     });
     if let Some(suppression) = &finding.suppressed {
         let justification = suppression.told().english();

@@ -42,6 +42,6 @@ fn kind(evidence: &Evidence) -> MarkKind {
     match evidence.source() {
         Source::Event { .. } => MarkKind::Event,
         Source::Log { .. } => MarkKind::Log,
-        Source::Ceph | Source::Object { .. } => MarkKind::Finding,
+        _ => MarkKind::Finding,
     }
 }

@@ -6,7 +6,7 @@ use std::collections::{BTreeSet, HashMap};
 use jiff::{SignedDuration, Timestamp};
 
 use super::{MarkKind, Moment};
-use crate::check::{Finding, ObjectRef, Place, Severity};
+use crate::check::{Finding, ObjectRef, Place, Severity, Source};
 use crate::diagnosis::{Placed, below};
 
 /// A story has at most this many marks.
@@ -73,7 +73,7 @@ fn source(from: &str) -> &str {
 }
 
 fn is_said(from: &str) -> bool {
-    from.starts_with("log of ") || from.starts_with("event ")
+    Source::parse(from).is_message()
 }
 
 /// Whether they tell the same of one source: the same words, or a quotation from what the other has whole.
@@ -88,7 +88,7 @@ fn is_same(known: &Moment, again: &Moment) -> bool {
         return known.from == again.from && what == words;
     }
     // Of a log it must be this line; of an event, or of one object in one second, there is but one thing to tell.
-    match known.from.starts_with("log of ") {
+    match Source::parse(&known.from).is_log() {
         true => shape(&what).starts_with(&shape(&words)),
         false => is_said(&known.from) || known.at.as_second() == again.at.as_second(),
     }

@@ -23,6 +23,11 @@ struct Truth {
     /// Words that no warning may contain.
     #[serde(default)]
     never: Vec<String>,
+    /// Of the first root cause: its confidence, the id of its reason, and words of its summary.
+    confidence: Option<String>,
+    reason: Option<String>,
+    #[serde(default)]
+    says: Vec<String>,
 }
 
 fn directory() -> PathBuf {
@@ -50,6 +55,12 @@ fn mistakes(name: &str, truth: &Truth) -> Vec<String> {
     if roots != truth.roots || (status == Some(0)) != truth.roots.is_empty() {
         mistakes.push(format!("root causes {roots:?}, exit status {status:?}"));
     }
+    let first = findings.iter().find(|it| it["id"] == report["rootCauses"][0]).unwrap_or(&Value::Null);
+    for (field, expected) in [(&first["confidence"], &truth.confidence), (&first["reason"]["id"], &truth.reason)] {
+        mistakes.extend(expected.iter().filter(|it| field != *it).map(|it| format!("{field} instead of {it}")));
+    }
+    let summary = first["summary"].as_str().unwrap_or_default();
+    mistakes.extend(truth.says.iter().filter(|it| !summary.contains(*it)).map(|it| format!("no {it:?} in {summary}")));
     let is_past = |code: &&String| findings.iter().any(|it| it["code"] == **code && it["activity"] != "current");
     mistakes.extend(truth.past.iter().filter(|code| !is_past(code)).map(|code| format!("{code} is not past")));
     let warnings = findings.iter().filter(|it| it["severity"] != "info").map(|it| it["summary"].as_str().unwrap());

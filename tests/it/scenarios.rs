@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::{LazyLock, OnceLock};
 
-use rookdoctor::check::Severity;
+use rookdoctor::check::{Confidence, Severity};
 use rookdoctor::diagnosis::{Diagnosis, Placed, Status};
 use rookdoctor::examples;
 use serde::Deserialize;
@@ -224,6 +224,25 @@ fn everything_wrong_has_a_root_cause() {
     }
 }
 
+/// The wording of a root cause never promises more than its confidence, and only `low` goes without a reason.
+#[test]
+fn wording_agrees_with_confidence() {
+    let mut wrong = Vec::new();
+    for (name, diagnosis) in DIAGNOSES.iter() {
+        for Placed { id, finding, .. } in diagnosis.roots.iter().map(|&at| &diagnosis.findings[at]) {
+            let (summary, confidence) = (finding.summary.english(), finding.explanation.confidence);
+            let is_low = confidence == Confidence::Low;
+            if summary.ends_with("cause not established") != is_low
+                || finding.explanation.reason.is_none() != is_low
+                || (summary.contains("probably") && confidence != Confidence::Medium)
+            {
+                wrong.push(format!("{name} {id} {confidence:?}: {summary}"));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
 fn complaints(expect: &Expect, diagnosis: &Diagnosis) -> Vec<String> {
     let mut complaints: Vec<String> = expect.finds.iter().filter_map(|finds| not_found(finds, diagnosis)).collect();
     if let Some(expected) = expect.verdict.as_deref().filter(|expected| *expected != verdict(diagnosis)) {
@@ -265,17 +284,34 @@ fn status(diagnosis: &Diagnosis, code: &str) -> Status {
 fn not_found(finds: &Finds, diagnosis: &Diagnosis) -> Option<String> {
     let mut of_code = diagnosis.findings.iter().filter(|placed| placed.check.code == finds.code);
     let is_it = |placed: &Placed| {
-        let text = text(placed);
+        let (text, explanation) = (text(placed), &placed.finding.explanation);
+        let ruled_out =
+            explanation.ruled_out.iter().map(|it| format!("{} ({})", it.cause.english(), it.because.english()));
+        let ruled_out: Vec<String> = ruled_out.collect();
         finds.id.as_ref().is_none_or(|id| *id == placed.id)
             && finds.severity.as_ref().is_none_or(|severity| severity == placed.finding.severity.word())
             && finds.activity.is_none_or(|activity| activity == placed.finding.activity)
+            && finds.confidence.is_none_or(|confidence| confidence == explanation.confidence)
+            && finds.reason.as_ref().is_none_or(|id| explanation.reason.as_ref().is_some_and(|it| it.id == *id))
             && finds.says.iter().all(|said| text.contains(said.as_str()))
+            && !finds.never.iter().any(|said| text.contains(said.as_str()))
+            && finds.rules_out.iter().all(|said| ruled_out.iter().any(|it| it.contains(said.as_str())))
     };
     if of_code.any(is_it) {
         return None;
     }
     let all = diagnosis.findings.iter().filter(|placed| placed.check.code == finds.code);
-    let all: Vec<String> = all.map(|placed| format!("{}\n{}", placed.id, text(placed))).collect();
+    let shown = |placed: &Placed| {
+        let explanation = &placed.finding.explanation;
+        format!(
+            "{} {:?} {:?}\n{}",
+            placed.id,
+            explanation.confidence,
+            explanation.reason.as_ref().map(|it| &it.id),
+            text(placed)
+        )
+    };
+    let all: Vec<String> = all.map(shown).collect();
     Some(format!("{} {:?} {:?} {:?} is not found; there is {all:#?}", finds.code, finds.id, finds.severity, finds.says))
 }
 

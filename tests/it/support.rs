@@ -148,7 +148,18 @@ pub struct Finds {
     #[serde(default)]
     pub activity: Option<rookdoctor::check::Activity>,
     #[serde(default)]
+    pub confidence: Option<rookdoctor::check::Confidence>,
+    /// The id of the fact, check or rule that explains it.
+    #[serde(default)]
+    pub reason: Option<String>,
+    #[serde(default)]
     pub says: Vec<String>,
+    /// Words that it must not contain.
+    #[serde(default)]
+    pub never: Vec<String>,
+    /// Words of a cause that was ruled out, or of what speaks against it.
+    #[serde(default)]
+    pub rules_out: Vec<String>,
 }
 
 impl Scenario {

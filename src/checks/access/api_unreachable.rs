@@ -2,6 +2,7 @@ use super::api_server;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Text};
 use crate::facts::{Facts, Gap, Settled, Unknown, Why, both, kinds};
+use crate::lang::cause;
 use crate::say;
 use crate::shell::Command;
 
@@ -47,7 +48,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn finding(first: &Unknown, all: &[Unknown]) -> Finding {
     let told = first.why.to_string();
     let (stage, fix) = stage(&told);
-    let summary = say!("API server cannot be read: {}", stage);
+    let summary = say!("API server cannot be read: {}", cause(&stage));
     let remedy = Remedy::guided(fix).step(Command::reads(look(&told)));
     let mut evidence: Vec<Evidence> = all.iter().map(Evidence::unknown).collect();
     // Without discovery nothing else is asked, so both questions have one answer.

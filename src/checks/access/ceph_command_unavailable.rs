@@ -2,9 +2,10 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::mon::existed;
+use crate::checks::mon::{Quorum, existed, quorum};
 use crate::checks::opr::ago;
-use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, Why};
+use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, Why, optional};
+use crate::lang::cause;
 use crate::say;
 use crate::shell::Command;
 
@@ -32,7 +33,7 @@ check! {
     /// # References
     /// Rook: Troubleshooting/ceph-toolbox; Troubleshooting/ceph-common-issues, "Cluster failing to service requests".
     "ACC005" "ceph-command-unavailable" Access,
-    needs: [Discovery, CephClusters, CephStatus],
+    needs: [Discovery, CephClusters, CephStatus, MonPods, MonSockets, Nodes],
     breaks: CephAnswers,
     about_sight: true,
 }
@@ -51,10 +52,26 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(match status {
         Ok(_) => Answered::passed(),
         Err(unknown) => match decode(&unknown.why) {
+            Some(_) if is_timeout(&unknown.why) && has_quorum(facts)? => {
+                let why = say!("the command timed out, although the mons have a quorum");
+                let fix = say!(
+                    "run it again. If it still times out, check the load of the node that it ran on, and its network to the mons"
+                );
+                Answered::judged(vec![finding(cluster, severity(facts)?, &unknown, why, fix)])
+            }
             Some((why, fix)) => Answered::judged(vec![finding(cluster, severity(facts)?, &unknown, why, fix)]),
             None => Answered::passed().blind([unknown]),
         },
     })
+}
+
+fn is_timeout(why: &Why) -> bool {
+    matches!(why, Why::Timeout) || matches!(why, Why::Failed { stderr, .. } if stderr.contains("timed out"))
+}
+
+/// Whether a mon says so on its admin socket.
+fn has_quorum(facts: &Facts<'_>) -> Result<bool, Gap> {
+    Ok(!facts.cluster()?.external && matches!(optional(quorum(facts))?, Some(Quorum::Holds { .. })))
 }
 
 /// Somebody chose not to ask: what stands in for the answer, and how old that is.
@@ -78,7 +95,7 @@ fn severity(facts: &Facts<'_>) -> Result<Severity, Gap> {
 }
 
 fn finding(cluster: &Cluster, severity: Severity, unknown: &Unknown, why: Text, fix: Text) -> Finding {
-    let summary = say!("Ceph cannot be asked: {}", why);
+    let summary = say!("Ceph cannot be asked: {}", cause(&why));
     let remedy = Remedy::advice(fix).step(Command::reads(format!(
         "kubectl -n {} exec deploy/rook-ceph-tools -- ceph status --connect-timeout 5",
         cluster.ns
@@ -103,7 +120,7 @@ fn decode(why: &Why) -> Option<(Text, Text)> {
     Some(match why {
         Why::NotCaptured | Why::Part | Why::OverBudget | Why::NotOffered(_) | Why::Deadline => return None,
         Why::Timeout => quorum(),
-        Why::Failed { stderr, .. } if stderr.contains("timed out") => quorum(),
+        why if is_timeout(why) => quorum(),
         why if refuses_key(why) => (
             say!("the monitors refuse the key that it was asked with"),
             say!("compare the keyring in the pod with `ceph auth get client.admin`"),

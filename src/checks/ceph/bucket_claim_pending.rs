@@ -7,6 +7,7 @@ use crate::checks::opr::failures::innermost;
 use crate::checks::opr::{OPERATOR, OPERATOR_CONFIG, operator_log};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both};
+use crate::lang::cause;
 use crate::objects::kube::{ConfigMap, StorageClass};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
@@ -172,7 +173,7 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
 fn finding(why: &Text, remedy: Remedy, group: &[Waiting<'_>]) -> Option<Finding> {
     let objects: Vec<ObjectRef> = group.iter().map(|it| ObjectRef::of::<BucketClaim>(&it.claim.metadata)).collect();
     let ((first, rest), Waiting { claim, class, .. }) = objects.split_first().zip(group.first())?;
-    let summary = say!("{} gets no bucket: {}", name_some(&objects, 0), why);
+    let summary = say!("{} gets no bucket: {}", name_some(&objects, 0), cause(&why));
     let phase = if claim.status.phase.is_empty() { "none: nobody works on it" } else { &claim.status.phase };
     let said = group.iter().find_map(|it| it.said);
     let store = group.iter().find_map(|it| Some(ObjectRef::of::<ObjectStore>(&it.store?.metadata)));

@@ -48,7 +48,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let pools = pools_of(code.details(), all);
     let which = pool_names(&pools);
     let recovers = status.pgmap.pgs_by_state.iter().any(|state| is_recovering(&state.state_name));
-    let summary = if recovers {
+    let mut summary = if recovers {
         say!("data of {} has fewer copies than wanted and is recovering: {}", which, code.summary.message)
     } else {
         say!("data of {} has fewer copies than wanted: {}", which, code.summary.message)
@@ -57,7 +57,17 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Remedy::advice(say!("wait for recovery, and take no more OSDs down until the placement groups are clean"))
     } else if status.osdmap.num_up_osds == status.osdmap.num_osds {
         let affected: Vec<&Pool> = all.iter().filter(|pool| pools.contains_key(pool.pool_name.as_str())).collect();
-        at_rest(facts, code, &affected)?
+        let (short, remedy) = at_rest(facts, code, &affected)?;
+        if let Some((pool, room)) = short {
+            summary = say!(
+                "{}, because pool {} has size {}, and its CRUSH rule finds room for {}",
+                summary,
+                pool.pool_name,
+                pool.size,
+                room
+            );
+        }
+        Remedy { is_proved: short.is_some(), ..remedy }
     } else {
         Remedy::advice(say!(
             "bring the OSDs back that are down, and take no more down until the placement groups are clean"
@@ -77,8 +87,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(vec![finding]).blind(blind))
 }
 
-/// All OSDs are up and nothing is copied: the rules of these pools are held against the OSDs that are in.
-fn at_rest(facts: &Facts<'_>, code: &HealthCheck, pools: &[&Pool]) -> Result<Remedy, Gap> {
+/// All OSDs are up and nothing is copied: the rules of these pools are compared with the OSDs that are in. Beside the
+/// remedy, a pool that does not fit although no OSD is out, and how many replicas do.
+fn at_rest<'p>(
+    facts: &Facts<'_>,
+    code: &HealthCheck,
+    pools: &[&'p Pool],
+) -> Result<(Option<(&'p Pool, usize)>, Remedy), Gap> {
     let cluster = facts.cluster()?;
     let (tree, rules) = both(optional(facts.osd_tree()), optional(facts.crush_rules()))?;
     let out = tree.into_iter().flat_map(OsdTree::osds).filter(|osd| osd.reweight == 0.0);
@@ -87,7 +102,7 @@ fn at_rest(facts: &Facts<'_>, code: &HealthCheck, pools: &[&Pool]) -> Result<Rem
         let rule = rules?.iter().find(|rule| rule.rule_id == pool.crush_rule)?;
         Some(room(rule, tree?, pool.size)?.copies)
     };
-    let short = pools.iter().find_map(|pool| Some((pool, copies(pool).filter(|copies| *copies < pool.size)?)));
+    let short = pools.iter().find_map(|pool| Some((*pool, copies(pool).filter(|copies| *copies < pool.size)?)));
     let is_roomy = short.is_none() && !pools.is_empty() && pools.iter().all(|pool| copies(pool).is_some());
     // `backfill_toofull` and `recovery_unfound` have health codes of their own.
     let mut idle = code.details().filter(|detail| !detail.contains("toofull") && !detail.contains("unfound"));
@@ -96,16 +111,17 @@ fn at_rest(facts: &Facts<'_>, code: &HealthCheck, pools: &[&Pool]) -> Result<Rem
         let way = say!(
             "all OSDs are up, and the rules have room for every copy: unset a flag that holds recovery, or let the groups peer anew"
         );
-        return Ok(advice(way).step(
-            Command::disrupts(ceph_command(cluster, &format!("pg repeer {pg}"))).when("if no flag holds recovery"),
-        ));
+        let repeer = Command::disrupts(ceph_command(cluster, &format!("pg repeer {pg}")));
+        return Ok((None, advice(way).step(repeer.when("if no flag holds recovery"))));
     }
     if !out.is_empty() && !is_roomy {
         let way =
             say!("all OSDs are up, but some are out ({}): take in those that are healthy", names(out.iter().copied()));
         let commands = out.iter().map(|osd| ceph_command(cluster, &format!("osd in {osd}")));
-        return Ok(commands
-            .fold(advice(way), |remedy, take_in| remedy.step(Command::disrupts(take_in).when("if it is healthy"))));
+        return Ok((
+            None,
+            advice(way).steps(commands.map(|take_in| Command::disrupts(take_in).when("if it is healthy"))),
+        ));
     }
     let remedy = advice(match short {
         Some((pool, copies)) => {
@@ -113,7 +129,8 @@ fn at_rest(facts: &Facts<'_>, code: &HealthCheck, pools: &[&Pool]) -> Result<Rem
         }
         None => say!("all OSDs are up: make room on those that are full, and add OSDs where a copy has no place"),
     });
-    Ok(if cluster.external { remedy } else { remedy.step(restart(&cluster.operator_ns).when("when new disks are in")) })
+    let rescan = (!cluster.external).then(|| restart(&cluster.operator_ns).when("when new disks are in"));
+    Ok((short, remedy.steps(rescan)))
 }
 
 /// Whether it will last more than half a day, or does not go on at all.

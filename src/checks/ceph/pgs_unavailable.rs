@@ -1,6 +1,6 @@
 use super::{
     acting, ceph_command, mgr_unheard, old_pg_states, one_host, peering_hangs, pg_states, places, pool_names, pools_of,
-    toned,
+    toned, unreported,
 };
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
@@ -32,7 +32,7 @@ check! {
     /// # References
     /// Ceph: health code PG_AVAILABILITY, "Troubleshooting PGs".
     "CEPH003" "pgs-unavailable" Ceph,
-    needs: [CephHealth, CephStatus, Pools, OsdDump, OsdTree, CrushRules, Nodes],
+    needs: [CephHealth, CephStatus, Pools, OsdDump, OsdTree, CrushRules, Nodes, OsdPods],
     breaks: Data,
 }
 
@@ -60,6 +60,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         .evidence([pg_states(status)]);
     let finding = one_host::explain(facts, &pools, all, finding)?;
     let finding = peering_hangs::explain(facts, code, status, finding)?;
+    let finding = unreported::explain(facts, code, status, finding)?;
     Ok(Answered::judged(vec![mgr_unheard::explain(facts, status, finding)?]).blind(blind))
 }
 

@@ -7,6 +7,7 @@ use crate::checks::opr::{OPERATOR, older, operator_log};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, Select, Settled, Unknown, both, known};
 use crate::knowledge::Step;
+use crate::lang::cause;
 use crate::objects::kube::Event;
 use crate::objects::rook::ObjectStore;
 use crate::say;
@@ -148,7 +149,7 @@ fn finding(store: &ObjectStore, told: Evidence) -> Option<Finding> {
     let failure =
         Step::GatewayStart.failure(&told.excerpt).or_else(|| Step::GatewayCertificate.failure(&told.excerpt))?;
     let severity = if failure.serves { Severity::Warning } else { Severity::Critical };
-    let summary = say!("object store {}: {}", name, failure.why());
+    let summary = say!("object store {}: {}", name, cause(&failure.why()));
     let restart = format!("kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={name}");
     let remedy = Remedy::guided(failure.cure()).step(Command::disrupts(restart));
     let reference =

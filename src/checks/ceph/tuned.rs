@@ -1,18 +1,18 @@
 //! Options that somebody has changed, and that lead to what Ceph complains of. Which these are stands in
-//! `knowledge/options.yaml`.
+//! `knowledge/ceph/options.yaml`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
 use super::ceph_command;
-use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text};
+use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Support, Text};
 use crate::checks::osd::id_of;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, kinds, optional};
 use crate::knowledge::{Choice, Mclock, Product, Versions, Words, choices, version};
 use crate::lang::{clauses, listed};
-use crate::objects::ceph::Setting;
+use crate::objects::ceph::{Setting, Status};
 use crate::objects::kube::ConfigMap;
 use crate::say;
 use crate::shell::Command;
@@ -57,6 +57,9 @@ pub(crate) fn blamed(
     if facts.is_without_rook() || facts.cluster()?.external {
         return Ok(finding);
     }
+    if complaint == "SLOW_OPS" && optional(facts.ceph_status())?.is_some_and(is_idle) {
+        return Ok(finding);
+    }
     let Some(central) = optional(facts.ceph_options())? else { return Ok(finding) };
     let file = facts.object::<ConfigMap>(&facts.cluster()?.ns, OVERRIDE).settled()?.ok().flatten();
     let file = file.map(|map| of_file(map.data.get("config").map_or("", String::as_str))).unwrap_or_default();
@@ -83,6 +86,15 @@ pub(crate) fn blamed(
     }
     found.truncate(SHOWN);
     if found.is_empty() { Ok(finding) } else { told(facts, broken, &found, finding) }
+}
+
+/// Options slow requests down under load. A cluster that is empty, and serves and recovers nothing, has none.
+fn is_idle(status: &Status) -> bool {
+    let map = &status.pgmap;
+    let is_busy = ["read_op_per_sec", "write_op_per_sec", "recovering_objects_per_sec"]
+        .iter()
+        .any(|rate| status.whole["pgmap"][rate].as_f64().is_some_and(|rate| rate > 0.0));
+    !is_busy && map.bytes_used.saturating_mul(50) < map.bytes_total
 }
 
 /// The setting that harms, others of the same option that do, and what another daemon reckons with.
@@ -274,10 +286,13 @@ fn told(facts: &Facts<'_>, broken: Text, found: &[Blamed<'_>], finding: Finding)
         .skip(1)
         .map(|one| say!("{} is {} (default {})", one.choice.option, plain(&one.set.value), one.choice.usual()));
     let summary = match found {
-        [one] => say!("{}, because {}", broken, one.why()),
-        _ => say!("{}, because {}. Beside that, {}", broken, found[0].why(), listed(beside)),
+        [one] if one.other.is_some() => say!("{}, because {}", broken, one.why()),
+        [one] => say!("{}, probably because {}", broken, one.why()),
+        _ => say!("{}, probably because {}. Beside that, {}", broken, found[0].why(), listed(beside)),
     };
-    Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence(evidence))
+    // Two values that disagree are a proof. A value that may harm is not.
+    let support = if matches!(found, [one] if one.other.is_some()) { Support::Observed } else { Support::Inferred };
+    Ok(Finding { summary, remedy, has_reason: true, support, ..finding }.evidence(evidence))
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use crate::checks::known::{cure_of, named_by};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, optional};
 use crate::knowledge::Step;
-use crate::lang::listed;
+use crate::lang::{cause, listed};
 use crate::objects::csi_addons::CsiAddonsNode;
 use crate::objects::kube::Pod;
 use crate::say;
@@ -80,8 +80,8 @@ fn failed(facts: &Facts<'_>, nodes: &[&CsiAddonsNode], plugins: &[Plugin<'_>], r
         None => (say!("{}", message), Remedy::open(say!("repair what the quoted error names"))),
     };
     let summary = match nodes.len() {
-        1 => say!("CSI-Addons does not reach the sidecar of {}: {}", first.name, why),
-        count => say!("CSI-Addons does not reach {} sidecars, such as that of {}: {}", count, first.name, why),
+        1 => say!("CSI-Addons does not reach the sidecar of {}: {}", first.name, cause(&why)),
+        count => say!("CSI-Addons does not reach {} sidecars, such as that of {}: {}", count, first.name, cause(&why)),
     };
     let pods = nodes.iter().filter_map(|node| rows.iter().find(|row| node.pod() == Some(row.name.as_str())));
     let pods = pods.filter_map(|row| Some((plugins.iter().find(|plugin| plugin.owns(row))?, row)));

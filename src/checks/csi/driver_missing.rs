@@ -8,6 +8,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::opr::OPERATOR_CONFIG;
 use crate::facts::{Facts, Gap, both, kinds};
+use crate::lang::cause;
 use crate::objects::kube::{ConfigMap, Event, StorageClass};
 use crate::products::ceph_csi::install_drivers;
 use crate::say;
@@ -123,7 +124,7 @@ fn absent(
     let complaint = owner(facts)?.map_or(Ok(None), |owner| owner.complaint(facts, driver))?;
     let (why, said) = complaint.unzip();
     let summary = match why {
-        Some(why) => say!("there is {} of {}, so its volumes cannot be used: {}", missing, driver, why),
+        Some(why) => say!("there is {} of {}, so its volumes cannot be used: {}", missing, driver, cause(&why)),
         None => say!("there is {} of {}: its volumes cannot be used", missing, driver),
     };
     let object = driver_object(driver);

@@ -63,5 +63,5 @@ pub(super) fn explain(
     };
     let told =
         Evidence::field(&object, format!("volumeMounts of {container}"), "a folder of the host, no mountPropagation");
-    Ok(Finding { summary, remedy, ..finding }.also([object]).at([Place::node(node)]).evidence([told]))
+    Ok(Finding { summary, remedy, ..finding }.inferred().also([object]).at([Place::node(node)]).evidence([told]))
 }

@@ -11,6 +11,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::facts::tables::{AttachmentRow, VolumeRow};
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Unknown, both};
+use crate::lang;
 use crate::objects::kube::{Claim, Event, Pod};
 use crate::say;
 
@@ -198,7 +199,12 @@ fn finding(
     let events = || group.iter().flat_map(|failing| failing.events.iter().copied());
     let names = name_some(&objects, unopened);
     let telling = || events().filter(|event| Cause::of(&event.message) == cause);
-    let summary = say!("{} on {} cannot mount Ceph volumes: {}", names, node, cause.told(&telling().next()?.message));
+    let summary = say!(
+        "{} on {} cannot mount Ceph volumes: {}",
+        names,
+        node,
+        lang::cause(&cause.told(&telling().next()?.message))
+    );
     let claims = group.iter().flat_map(|failing| &failing.volumes).map(|row| row.claim.clone());
     let finding = about(Severity::Critical, &objects, summary, cause.remedy(cluster, driver, Some(node)))?
         .at([Place::node(node)])

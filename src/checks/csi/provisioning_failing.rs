@@ -10,6 +10,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::refusal::refusal;
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, both};
+use crate::lang;
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::say;
 
@@ -128,7 +129,10 @@ fn finding(
     let (summary, remedy) = if let Some(cause) = cause {
         let mut errors = group.iter().flat_map(|waiting| failures(waiting.events));
         let why = cause.told(&errors.find(|event| Cause::of(&event.message) == cause)?.message);
-        (say!("{} of {} cannot be provisioned: {}", names, driver, why), cause.remedy(cluster, driver, None))
+        (
+            say!("{} of {} cannot be provisioned: {}", names, driver, lang::cause(&why)),
+            cause.remedy(cluster, driver, None),
+        )
     } else {
         let remedy = Remedy::advice(say!(
             "bring the controller of {} back to Ready; if it is, and csi-provisioner logs nothing of the claim, restart it, so that another one takes the lead",

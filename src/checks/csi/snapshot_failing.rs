@@ -6,6 +6,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::opr::older;
 use crate::facts::{Cluster, Facts, Gap, Select, Unknown, Why, both, kinds};
+use crate::lang;
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::say;
 
@@ -90,7 +91,7 @@ fn finding(cluster: &Cluster, driver: &str, cause: Cause, group: &[&VolumeSnapsh
     } else {
         (cause.told(error), cause.remedy(cluster, driver, None))
     };
-    let summary = say!("no snapshot can be taken of {}: {}", name_some(&objects, 0), why);
+    let summary = say!("no snapshot can be taken of {}: {}", name_some(&objects, 0), lang::cause(&why));
     let errors = group.iter().zip(&objects).take(3);
     let errors = errors.map(|(snapshot, object)| match snapshot.error() {
         "" => Evidence::field(object, "status.readyToUse", "false, without an error"),

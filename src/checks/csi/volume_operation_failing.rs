@@ -5,6 +5,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Cluster, Facts, Gap, both, kinds};
+use crate::lang;
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::say;
 
@@ -110,9 +111,9 @@ fn finding(cluster: &Cluster, driver: &str, cause: Cause, group: &[Failing<'_>],
     let objects: Vec<ObjectRef> = group.iter().map(|one| one.object.clone()).collect();
     let (names, why) = (name_some(&objects, 0), cause.told(&first.event.message));
     let summary = if done == DELETED {
-        say!("{} cannot be deleted: {}", names, why)
+        say!("{} cannot be deleted: {}", names, lang::cause(&why))
     } else {
-        say!("{} cannot be resized: {}", names, why)
+        say!("{} cannot be resized: {}", names, lang::cause(&why))
     };
     let finding = about(Severity::Warning, &objects, summary, cause.remedy(cluster, driver, None))?
         .also([driver_object(driver)])

@@ -11,6 +11,7 @@ use super::{about, ceph_classes, claim_place, dead_mount, file_limits, grouped, 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::facts::{Facts, Gap, Settled, Unknown, both, optional};
+use crate::lang::cause;
 use crate::objects::kube::{Claim, ContainerStatus, CsiDriver, Event, PersistentVolume, Pod, Volume, VolumeMount};
 use crate::say;
 
@@ -238,7 +239,7 @@ fn finding(facts: &Facts<'_>, group: &[Told<'_>]) -> Result<Option<Finding>, Gap
     let others: Vec<ObjectRef> = also.into_iter().filter(|object| !objects.contains(object)).collect();
     objects.extend(others);
     let claim = ObjectRef::of::<Claim>(&at.claim.metadata);
-    let summary = say!("{} cannot use its Ceph volume {}: {}", name_some(&objects, 0), claim.name, why);
+    let summary = say!("{} cannot use its Ceph volume {}: {}", name_some(&objects, 0), claim.name, cause(&why));
     Ok(about(Severity::Critical, &objects, summary, remedy).map(|finding| {
         finding
             .at(group.iter().map(|told| Place::node(&told.at.pod.spec.node_name)))

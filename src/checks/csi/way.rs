@@ -70,7 +70,7 @@ pub(super) fn of_mounts(facts: &Facts<'_>, cause: Cause, node: &str, finding: Fi
         Evidence::field(&ObjectRef::node(node), "status.nodeInfo.kernelVersion", kernel),
         Evidence::field(&map, format!("data.{key}"), value),
     ];
-    Ok(Finding { summary, remedy, ..finding }.evidence(proofs))
+    Ok(Finding { summary, remedy, ..finding }.inferred().evidence(proofs))
 }
 
 /// Explains claims of an external cluster that hang though its monitors answer, where no claim of the class ever got
@@ -115,7 +115,7 @@ pub(super) fn of_claims(
     let remedy = remedy.steps(tries);
     let proof =
         Evidence::ceph("osd dump", format!("all {} OSDs are up, on {}", status.osdmap.num_osds, hosts.join(", ")));
-    Ok(Finding { summary, remedy, ..finding }.evidence([proof]))
+    Ok(Finding { summary, remedy, ..finding }.inferred().evidence([proof]))
 }
 
 /// The public addresses of the OSDs' hosts.
@@ -153,5 +153,5 @@ fn off_host_network(facts: &Facts<'_>, driver: &str, finding: &Finding) -> Resul
         Evidence::field(&controller.object(), "spec.template.spec.hostNetwork", "false"),
         Evidence::field(&ObjectRef::of::<ConfigMap>(&config.metadata), format!("data.{SETTING}"), "true"),
     ];
-    Ok(Some(Finding { summary, remedy, ..finding.clone() }.evidence(evidence)))
+    Ok(Some(Finding { summary, remedy, ..finding.clone() }.inferred().evidence(evidence)))
 }

@@ -10,7 +10,7 @@ use crate::checks::opr::failures::still_failing;
 use crate::checks::opr::{OPERATOR, ago, older, operator_log, operator_object};
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, known};
 use crate::knowledge::Step;
-use crate::lang::clauses;
+use crate::lang::{cause, clauses};
 use crate::objects::ceph::Status;
 use crate::objects::kube::{Condition, Event, condition};
 use crate::objects::rook::CephCluster;
@@ -133,7 +133,7 @@ fn refused<'s>(facts: &Facts<'s>, cluster: &'s CephCluster, events: &'s [Event])
     } else {
         say!("HEALTH_ERR, with codes that only the upgrade clears ({})", held_by.join(", "))
     };
-    let summary = say!("upgrade to {} has been blocked for {}: {}", image, age, means);
+    let summary = say!("upgrade to {} has been blocked for {}: {}", image, age, cause(&means));
     let remedy = if held_by.is_empty() {
         Remedy::proved(say!("{}; the operator tries again by itself", gate.cure()))
     } else {

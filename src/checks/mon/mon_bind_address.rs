@@ -8,6 +8,7 @@ use crate::checks::known::cure_of;
 use crate::checks::opr::upgrade;
 use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both};
 use crate::knowledge::Words;
+use crate::lang::cause;
 use crate::objects::address::is_masked;
 use crate::objects::kube::Pod;
 use crate::objects::rook::{CephCluster, Network};
@@ -154,7 +155,7 @@ fn finding(cluster: &CephCluster, mons: &[Unbound<'_>]) -> Option<Finding> {
     let names = list(mons.iter().map(|it| it.failed.mon.id));
     let summary = match is_missed {
         true => say!("{} cannot be reached: {}", names, reason),
-        false => say!("{} cannot bind: {}", names, reason),
+        false => say!("{} cannot bind: {}", names, cause(&reason)),
     };
     let told = |Failed { mon, pod }: &Failed<'_>| {
         let flags = ["--public-addr", "--public-bind-addr"].into_iter();

@@ -1,18 +1,19 @@
 use super::ends::{Failed, failed};
-use super::{PREFIX, daemon, deployment, own};
+use super::{daemon, deployment, own, scaled_down};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy};
-use crate::checks::opr::ago;
 use crate::facts::{Each, Facts, Gap, Settled};
 use crate::knowledge::Failure;
-use crate::objects::kube::{Deployment, Event};
+use crate::lang::cause;
+use crate::objects::kube::Event;
 use crate::say;
 use crate::shell::Command;
 
 check! {
     /// # What it looks at
     /// Monitors whose pod has a node and does not run: the reason from the container statuses, the end of the run
-    /// before, its log and the events of its pod; and monitors scaled to 0 with no maintenance Deployment in their place. A pod
+    /// before, its log and the events of its pod; and monitors scaled to 0 with no maintenance Deployment in their place, unless Rook
+    /// has done that for a failover. A pod
     /// younger than two minutes that has not failed yet is only starting. A pod without a node is MON006; the data of
     /// an earlier cluster is MON005, a full disk MON009, an address that cannot be bound MON011.
     ///
@@ -33,7 +34,7 @@ check! {
     /// # References
     /// Rook: Troubleshooting/ceph-common-issues; Ceph: rados/troubleshooting/troubleshooting-mon.
     "MON004" "mon-not-running" Mon,
-    needs: [MonPods, MonDeployments, ClusterEvents, Objects, Logs],
+    needs: [Operators, OperatorPods, MonPods, MonDeployments, ClusterEvents, Objects, Logs],
     breaks: MonRuns,
 }
 
@@ -43,7 +44,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut findings: Vec<Finding> =
         seen.iter().map(|(_, failed)| finding(facts, ns, failed)).collect::<Result<_, _>>()?;
     match facts.mon_deployments().settled()? {
-        Ok(deployments) => findings.extend(deployments.iter().filter_map(|it| scaled_down(facts, it, deployments))),
+        Ok(deployments) => {
+            for deployment in deployments {
+                findings.extend(scaled_down::finding(facts, deployment, deployments)?);
+            }
+        }
         Err(unknown) => blind.push(unknown),
     }
     Ok(Answered::judged(findings).blind(blind))
@@ -55,9 +60,9 @@ fn finding(facts: &Facts<'_>, ns: &str, failed: &Failed<'_>) -> Result<Finding, 
     let (meaning, words) = failed.reason(facts, "store").settled()?.unwrap_or_default().unzip();
     let event = complaint(facts, ns, &mon.pod.name)?;
     let reason = match (meaning, event) {
-        (Some(meaning), _) => say!("{}, {}", mon.pod.status, meaning.why()),
-        (None, Some(event)) => say!("{}, {}", mon.pod.status, event.reason),
-        (None, None) => say!("{}", mon.pod.status),
+        (Some(meaning), _) => say!("{}, {}", mon.pod.status, cause(&meaning.why())),
+        (None, Some(event)) if event.reason != "BackOff" => say!("{}, {}", mon.pod.status, event.reason),
+        (None, _) => say!("{}", mon.pod.status),
     };
     let summary = match mon.pod.node.as_str() {
         "" => say!("mon.{} does not run: {}", mon.id, reason),
@@ -85,26 +90,4 @@ fn complaint<'s>(facts: &Facts<'s>, ns: &str, pod: &str) -> Result<Option<&'s Ev
     let Ok(events) = facts.cluster_events().settled()? else { return Ok(None) };
     let about = events.iter().filter(|event| event.is_about("Pod", ns, pod));
     Ok(about.max_by_key(|event| event.last_seen()))
-}
-
-fn scaled_down(facts: &Facts<'_>, it: &Deployment, all: &[Deployment]) -> Option<Finding> {
-    let meta = &it.metadata;
-    let id = meta.name.strip_prefix(PREFIX).filter(|id| !id.contains('-'))?;
-    let stand_in = format!("{}-maintenance", meta.name);
-    if it.spec.replicas != Some(0) || all.iter().any(|other| other.metadata.name == stand_in) {
-        return None;
-    }
-    let writer = meta.written_by(&["f:spec", "f:replicas"]);
-    let when = writer.and_then(|writer| writer.time);
-    let by = writer.map_or(say!("someone unknown"), |writer| say!("{}", writer.manager));
-    let by = match when {
-        Some(at) => say!("{}, {} ago", by, ago(facts, at)),
-        None => by,
-    };
-    let summary = say!("mon.{} is scaled to 0 (by {})", id, by);
-    let remedy = Remedy::guided(say!("if no maintenance or restore of quorum is going on, scale it up"))
-        .step(Command::changes(format!("kubectl -n {} scale deploy {} --replicas=1", meta.namespace, meta.name)));
-    let object = deployment(&meta.namespace, id);
-    let evidence = Evidence::field(&object, "spec.replicas", format!("0, written by {}", by.english())).at(when);
-    Some(Finding::warning(object, summary, remedy).since(when).at([daemon(id)]).lacks(Some(&[])).evidence([evidence]))
 }

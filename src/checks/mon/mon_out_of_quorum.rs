@@ -7,6 +7,7 @@ use crate::checks::ceph::patch_cluster;
 use crate::checks::node::probes;
 use crate::checks::opr::{OPERATOR, operator_log};
 use crate::facts::{Facts, Gap, Settled};
+use crate::lang::cause;
 use crate::say;
 use crate::shell::Command;
 
@@ -73,7 +74,7 @@ fn finding(facts: &Facts<'_>, id: &str, inside: &[&str], total: usize, mons: &[M
         inside.len(),
         total,
         list(inside.iter().copied()),
-        risk
+        cause(&risk)
     );
     let remedy = Remedy::advice(say!(
         "bring the pod of mon.{} (or its node) back: it rejoins by itself. After its timeout Rook makes a new monitor instead, which needs a free node; delete no monitor by hand",

@@ -6,11 +6,13 @@ use super::{PREFIX, daemon, deployment, mons, own};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
 use crate::checks::node::maintenance::in_maintenance;
-use crate::checks::node::{bound_to, taints};
+use crate::checks::node::taints::Tainted;
+use crate::checks::node::{bound_to, taints, unschedulable};
 use crate::checks::opr::older;
 use crate::facts::tables::{NodeRow, PodRow};
-use crate::facts::{Facts, Gap, Settled};
+use crate::facts::{Facts, Gap, Settled, both};
 use crate::knowledge::{Failure, Step};
+use crate::lang;
 use crate::lang::listed;
 use crate::objects::kube::Pod;
 use crate::say;
@@ -56,11 +58,17 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // Nodes only name the place and the remedy: without them the finding stands.
     let nodes = if opened.seen.is_empty() { &[] } else { facts.nodes().settled()?.unwrap_or(&[]) };
     let planned = if opened.seen.is_empty() { BTreeSet::new() } else { in_maintenance(facts)? };
-    let refused = opened.seen.iter().filter_map(|(row, pod)| Some((*row, *pod, unschedulable(facts, pod)?)));
-    let refused = facts.each(refused, |facts, (_, pod, words)| taints::named(facts, pod, words))?;
-    let findings = refused.seen.iter().filter_map(|((row, pod, words), named)| {
-        let id = row.daemon_id(PREFIX)?;
-        let found = finding(ns, id, pod, [*words, &**named], nodes).evidence([Evidence::pod_row(row, ns)]);
+    let refused = opened.seen.iter().filter_map(|(row, pod)| Some((*row, *pod, unschedulable(pod)?.message.as_str())));
+    let refused = facts.each(refused, |facts, (_, pod, words)| {
+        both(taints::named(facts, pod, words), taints::on_bound_node(facts, pod, words))
+    })?;
+    let findings = refused.seen.iter().filter_map(|((row, pod, words), (named, tainted))| {
+        // Waiting does not remove a taint.
+        let id = row
+            .daemon_id(PREFIX)
+            .filter(|_| tainted.is_some() || older(facts, pod.metadata.creation_timestamp, WAITING))?;
+        let found = finding(ns, id, pod, [*words, &**named], nodes, tainted.as_ref());
+        let found = found.evidence([Evidence::pod_row(row, ns)]);
         let mut blocking = found.at.iter().filter_map(Place::as_node);
         let waits =
             blocking.next().is_some_and(|node| planned.contains(node)) && blocking.all(|it| planned.contains(it));
@@ -69,33 +77,39 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings.collect()).blind(opened.blind).blind(refused.blind))
 }
 
-/// The scheduler's words, if it has tried for long enough.
-fn unschedulable<'p>(facts: &Facts<'_>, pod: &'p Pod) -> Option<&'p str> {
-    older(facts, pod.metadata.creation_timestamp, WAITING).then_some(&crate::checks::node::unschedulable(pod)?.message)
-}
-
 /// `words` as the scheduler wrote them, and `named` with the taints that it only counts.
-fn finding(ns: &str, id: &str, pod: &Pod, [words, named]: [&str; 2], nodes: &[NodeRow]) -> Finding {
+fn finding(
+    ns: &str,
+    id: &str,
+    pod: &Pod,
+    [words, named]: [&str; 2],
+    nodes: &[NodeRow],
+    tainted: Option<&Tainted>,
+) -> Finding {
     let (mon, is_canary) = id.split_once('-').map_or((id, false), |(mon, _)| (mon, true));
     let bound = bound_to(pod);
     let blocked = blocked(named, bound, nodes);
     let gone = bound.filter(|bound| !nodes.is_empty() && nodes.iter().all(|node| node.name != **bound));
-    let why = match gone {
-        Some(node) => say!("its node {} no longer exists in Kubernetes, and it is bound to that name", node),
-        None => why(named, bound, &blocked),
+    let (why, remedy) = match (gone, tainted) {
+        (Some(node), _) => (
+            say!("its node {} no longer exists in Kubernetes, and it is bound to that name", node),
+            without_node(ns, mon, node),
+        ),
+        (None, Some(tainted)) => (tainted.cause.clone(), tainted.remedy.clone()),
+        (None, None) => (why(named, bound, &blocked), remedy(named, &blocked)),
     };
     let object = deployment(ns, id);
     let summary = if is_canary {
-        say!("the canary of mon.{} finds no node: {}", mon, why)
+        say!("the canary of mon.{} finds no node: {}", mon, lang::cause(&why))
     } else {
-        say!("mon.{} finds no node: {}", mon, why)
+        say!("mon.{} finds no node: {}", mon, lang::cause(&why))
     };
     let scheduled = Evidence::field(&object, "pod status.conditions[PodScheduled]", words);
     let places = [daemon(mon)].into_iter().chain(blocked.iter().map(|node| Place::node(node.name.as_str())));
-    let remedy = gone.map_or_else(|| remedy(named, &blocked), |node| without_node(ns, mon, node));
     Finding::warning(object, summary, remedy)
         .since(pod.metadata.creation_timestamp)
         .at(places.chain(bound.map(Place::node)))
+        .evidence(tainted.map(|it| it.evidence.clone()))
         .evidence([scheduled])
 }
 

@@ -84,6 +84,7 @@ fn one(facts: &Facts<'_>, set: &DaemonSet, down: &[&Pod], rows: &[&PodRow]) -> R
         .also(down.iter().map(|pod| ObjectRef::pod(pod)))
         .detail("rollout")
         .at(down.iter().map(|pod| Place::node(&pod.spec.node_name)))
+        .inferred()
         .since(rollout.since)
         .evidence(rollout.evidence)
         .evidence([status_evidence(first, status)]);

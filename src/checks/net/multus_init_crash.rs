@@ -5,6 +5,7 @@ use crate::check::{Answered, Evidence, Finding, Remedy, Severity};
 use crate::checks::known::cure_of;
 use crate::facts::{Facts, Gap};
 use crate::knowledge::Step;
+use crate::lang::cause;
 use crate::objects::kube::{ContainerStatus, Pod};
 use crate::products::multus::DAEMON_SET;
 use crate::say;
@@ -63,7 +64,7 @@ fn finding(pod: &Pod, status: &ContainerStatus, words: Option<Evidence>) -> Find
     let text = if message.is_empty() { words.as_ref().map_or("", |words| words.excerpt.as_str()) } else { message };
     let node = &pod.spec.node_name;
     let reason = text.lines().next().map_or_else(|| say!("it left no message"), |line| say!("{}", line));
-    let summary = say!("the Multus pod on {} crashes in its init container {}: {}", node, status.name, reason);
+    let summary = say!("the Multus pod on {} crashes in its init container {}: {}", node, status.name, cause(&reason));
     agent::finding(Severity::Critical, pod, summary, remedy(pod, text)).evidence(words)
 }
 

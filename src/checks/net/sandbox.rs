@@ -11,6 +11,7 @@ use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Settled, Unknown, both, ki
 use crate::knowledge::Step;
 use crate::objects::kube::{Event, Pod, condition};
 use crate::objects::multus::{NetworkAttachment, wanted_networks};
+use crate::products::multus::SHIM_TIMEOUT;
 use crate::say;
 
 /// The kubelet's own events stop when the sandbox is made, and its spam filter holds them back for minutes.
@@ -249,6 +250,9 @@ fn decode(event: &Event) -> (String, Blame) {
 
 /// What the last plugin of the chain said: kubelet, runtime, Multus and its shim each wrap the error once more.
 fn innermost(message: &str) -> &str {
+    if message.trim_end().ends_with(SHIM_TIMEOUT) {
+        return SHIM_TIMEOUT;
+    }
     let mut inner = message;
     for wrapper in ["failed (add): ", "CNI request failed with status 400: '", "CmdAdd (shim): ", "networking: "] {
         inner = inner.rsplit_once(wrapper).map_or(inner, |(_, inner)| inner);

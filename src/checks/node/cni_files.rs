@@ -49,5 +49,5 @@ pub(super) fn despite_agent(facts: &Facts<'_>, node: &NodeRow, finding: Finding)
     .step(Command::disrupts(format!("kubectl -n {} delete pod {}", writer.ns, writer.name)))
     .step(Command::reads("ls -l /etc/cni/net.d").on(&node.name))
     .step(restart_runtime(node).when("if the files are right and the node stays NotReady"));
-    Ok(Finding { summary, remedy, ..finding }.evidence(evidence))
+    Ok(Finding { summary, remedy, ..finding }.inferred().evidence(evidence))
 }

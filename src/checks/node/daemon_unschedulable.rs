@@ -2,12 +2,14 @@ use super::gone_host::osd_without_node;
 use super::maintenance::in_maintenance;
 use super::old_pod::held;
 use super::scheduler::{Reason, decode};
+use super::taints::Tainted;
 use super::{bound_to, daemon_of, labels, source, taints, unplaced, unschedulable};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::known::where_set;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, both};
+use crate::lang;
 use crate::objects::kube::{Condition, Pod};
 use crate::say;
 use crate::shell::Command;
@@ -57,15 +59,20 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for (row, pod) in &pods.seen {
         let Some(words) = unschedulable(pod).filter(|words| !is_owned(row, &words.message)) else { continue };
         let age = pod.metadata.creation_timestamp.map(|created| facts.now().duration_since(created).as_secs());
-        if age.is_none_or(|age| age >= PATIENCE) {
+        // Waiting does not remove a taint.
+        let tainted = taints::on_bound_node(facts, pod, &words.message)?;
+        if tainted.is_some() || age.is_none_or(|age| age >= PATIENCE) {
             let named = taints::named(facts, pod, &words.message)?;
             let reason = reason(pod, &named, nodes);
             let asks_for_labels = reason.field == "affinity" && named.contains("node affinity/selector");
             let unmet = if asks_for_labels && bound_to(pod).is_none() { labels::unmet(facts, pod)? } else { None };
             let held = held(facts, row, pod, &words.message)?;
-            let (reason, commands, more) = match held {
-                Some(held) => (held.reason, held.commands, held.evidence),
-                None => {
+            let (reason, commands, more) = match (held, tainted) {
+                (Some(held), _) => (held.reason, held.commands, held.evidence),
+                (None, Some(Tainted { cause, remedy, evidence })) => {
+                    (Reason { why: cause, fix: remedy.summary, field: "" }, remedy.steps, vec![evidence])
+                }
+                (None, None) => {
                     let (reason, labelled) = unmet.unwrap_or((reason, None));
                     let commands = labelled.into_iter().chain(cures(facts, pod, &reason, &named, nodes)?).collect();
                     (reason, commands, Vec::new())
@@ -127,7 +134,7 @@ fn cures(facts: &Facts<'_>, pod: &Pod, reason: &Reason, words: &str, nodes: &[No
 fn finding(facts: &Facts<'_>, waiting: Waiting<'_>, named: &str, nodes: &[NodeRow]) -> Result<Finding, Gap> {
     let Waiting { row, pod, words, reason, set_in, commands } = waiting;
     let object = ObjectRef::pod(pod);
-    let summary = say!("pod {} is Pending: {}", row.name, reason.why);
+    let summary = say!("pod {} is Pending: {}", row.name, lang::cause(&reason.why));
     let fix = match set_in {
         Some(place) => say!("{} (where its {} is set: {})", reason.fix, reason.field, place),
         None => reason.fix,

@@ -10,7 +10,7 @@ use crate::checks::csi::is_ceph_driver;
 use crate::checks::opr::failures::innermost;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, known};
-use crate::lang::listed;
+use crate::lang::{cause, listed};
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
 use crate::say;
 use crate::shell::Command;
@@ -123,7 +123,8 @@ fn finding(group: &[Waiting<'_>], class: Option<&StorageClass>) -> Option<Findin
     let claims: Vec<ObjectRef> = group.iter().map(|it| ObjectRef::of::<Claim>(&it.claim.metadata)).collect();
     let names = listed(group.iter().take(4).map(|it| it.row.name.as_str()));
     let name = &first.claim.spec.storage_class_name;
-    let summary = say!("the volumes of StorageClass {} cannot be used by {}: {}", name, names, why(first.event));
+    let summary =
+        say!("the volumes of StorageClass {} cannot be used by {}: {}", name, names, cause(&why(first.event)));
     // Volumes that somebody made by hand may name a class that does not exist.
     let provider = class.map_or_else(|| format!("StorageClass {name}"), |class| class.provisioner.clone());
     let remedy = if first.event.reason == "FailedMapVolume" {

@@ -73,7 +73,9 @@ fn container(row: &PodRow) -> Option<&'static str> {
 
 fn is_suspect(row: &PodRow) -> bool {
     let crashed = row.status.ends_with("CrashLoopBackOff") || row.status.ends_with("Error");
-    row.placed && !row.is_done() && (crashed || restarted_lately(row))
+    // While an init container fails, the daemon has not run, and has no log.
+    let has_run = !row.status.starts_with("Init:");
+    row.placed && has_run && !row.is_done() && (crashed || restarted_lately(row))
 }
 
 /// The last words of the container that ended: of a pod that ended for good, and of one that never restarted,

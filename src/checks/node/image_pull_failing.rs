@@ -7,6 +7,7 @@ use crate::checks::known::cure_of;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, both};
 use crate::knowledge::Step;
+use crate::lang::cause;
 use crate::objects::kube::{Event, Pod};
 use crate::say;
 use crate::shell::Command;
@@ -99,7 +100,7 @@ fn finding(facts: &Facts<'_>, image: &str, stuck: &[Stuck<'_>]) -> Result<Findin
         .unwrap_or_else(|| (say!("the kubelet does not say why"), say!("pull it by hand on the node to see why")));
     let mut objects = stuck.iter().map(|stuck| ObjectRef::pod(stuck.pod));
     let first = objects.next().unwrap_or_else(|| ObjectRef::node(""));
-    let summary = say!("image {} cannot be pulled: {}", image, why);
+    let summary = say!("image {} cannot be pulled: {}", image, cause(&why));
     let steps = match (decoded, stuck.first()) {
         (Some(failure), Some(it)) if failure.name == MISNAMED => source::of_image(facts, it.pod, image)?,
         (Some(failure), first) => {

@@ -9,6 +9,7 @@ use crate::checks::access::{failed_webhook, webhook_object};
 use crate::checks::known::{cure_of, named_by};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::knowledge::Step;
+use crate::lang;
 use crate::objects::kube::{DaemonSet, Event, Job, ReplicaSet};
 use crate::say;
 
@@ -60,6 +61,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let refusal = Refused { event, owner: owner(event), have, want };
         refused.entry(refusal.cause()).or_default().push(refusal);
     }
+    // The most important victim names the finding.
+    refused
+        .values_mut()
+        .for_each(|all| all.sort_by_key(|it| (is_minor(&it.owner.name), daemon(&it.owner.name).is_none())));
     let findings = refused.values().filter_map(|refused| finding(facts, refused));
     let findings: Result<Vec<Finding>, Gap> = findings.map(|finding| other_chart::explain(facts, finding)).collect();
     Ok(Answered::judged(findings?).blind(owners.blind))
@@ -78,7 +83,7 @@ impl<'e> Refused<'e> {
     /// understood is told one by one.
     fn cause(&self) -> (&'e str, &'static str, Option<&'e str>, &'e str) {
         let (about, failure) = (&self.event.involved_object, Step::PodCreation.failure(&self.event.message));
-        let (why, alone) = failure.map_or(("", about.name.as_str()), |failure| (failure.why().template, ""));
+        let (why, alone) = failure.map_or(("", about.name.as_str()), |failure| (failure.id.as_str(), ""));
         (&about.namespace, why, failed_webhook(&self.event.message), alone)
     }
 
@@ -110,10 +115,25 @@ fn finding(facts: &Facts<'_>, refused: &[Refused<'_>]) -> Option<Finding> {
     let failure = Step::PodCreation.failure(&event.message);
     let why = failure.map_or_else(|| say!("the API server refuses its pods"), |failure| failure.why());
     let summary = match others.len() {
-        0 => say!("{} {} has {} of {} pods: {}", owner.kind, owner.name, have, want, why),
-        1 => say!("{} {} has {} of {} pods, and 1 more lacks pods: {}", owner.kind, owner.name, have, want, why),
+        0 => say!("{} {} has {} of {} pods: {}", owner.kind, owner.name, have, want, lang::cause(&why)),
+        1 => say!(
+            "{} {} has {} of {} pods, and 1 more lacks pods: {}",
+            owner.kind,
+            owner.name,
+            have,
+            want,
+            lang::cause(&why)
+        ),
         more => {
-            say!("{} {} has {} of {} pods, and {} more lack pods: {}", owner.kind, owner.name, have, want, more, why)
+            say!(
+                "{} {} has {} of {} pods, and {} more lack pods: {}",
+                owner.kind,
+                owner.name,
+                have,
+                want,
+                more,
+                lang::cause(&why)
+            )
         }
     };
     let remedy = failure

@@ -6,6 +6,7 @@ use super::{ago, older, operator_log};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::facts::{Facts, Gap, Settled, both, kinds, known};
+use crate::lang::cause;
 use crate::objects::kube::{Definition, Meta, condition};
 use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore};
 use crate::say;
@@ -153,7 +154,7 @@ fn finding(facts: &Facts<'_>, object: ObjectRef, meta: &Meta, why: Text, evidenc
     let home = facts.cluster().map_or(ns, |cluster| &cluster.operator_ns);
     let restore =
         format!("kubectl rook-ceph --operator-namespace {home} -n {ns} restore-deleted {kind}s {}", object.name);
-    let summary = say!("{} {} has been in deletion for {}: {}", object.kind, object.name, age, why);
+    let summary = say!("{} {} has been in deletion for {}: {}", object.kind, object.name, age, cause(&why));
     let remedy = Remedy::proved(say!("if the deletion was meant, delete what it waits for (volumes and buckets first: this destroys data); if it was a mistake, touch nothing and follow Rook's \"Restoring CRDs After Deletion\""))
         .step(Command::disrupts(restore).when("if it was a mistake, with the plugin rook-ceph"));
     let stamp =

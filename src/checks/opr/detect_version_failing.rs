@@ -5,6 +5,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::node::{VERSION_JOBS, unschedulable};
 use crate::facts::{Cluster, Facts, Gap, both, kinds};
+use crate::lang::cause;
 use crate::objects::kube::{ConfigMap, Pod, condition};
 use crate::objects::rook::CephCluster;
 use crate::say;
@@ -86,10 +87,10 @@ fn finding(facts: &Facts<'_>, job: &str, pod: &Pod) -> Finding {
         say!(
             "Rook deploys no CSI driver: the job that asks the CSI image for its version is not done after {}: {}",
             age,
-            why
+            cause(&why)
         )
     } else {
-        say!("the job that asks the image for its Ceph version is not done after {}: {}", age, why)
+        say!("the job that asks the image for its Ceph version is not done after {}: {}", age, cause(&why))
     };
     let remedy = Remedy::open(say!("repair the reason; then delete the job, and the operator makes a new one"))
         .step(Command::changes(format!("kubectl -n {ns} delete job {job}")));

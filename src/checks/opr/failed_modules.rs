@@ -5,6 +5,7 @@ use super::{OPERATOR, operator_object};
 use crate::check::{Evidence, Finding, Remedy};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine};
+use crate::lang::cause;
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -29,8 +30,11 @@ pub(super) fn findings(facts: &Facts<'_>, pod: &PodRow, log: &Log) -> Result<Vec
     let ns = &pod.ns;
     let finding = |(module, line): (&str, &LogLine)| {
         let why = innermost(&line.text);
-        let summary =
-            say!("the operator could not set up the mgr module {}, and does not try again by itself: {}", module, why);
+        let summary = say!(
+            "the operator could not set up the mgr module {}, and does not try again by itself: {}",
+            module,
+            cause(&why)
+        );
         let remedy = Remedy::guided(say!(
             "repair what the error names. If it only took too long, restart the operator: it then sets up the module {} again",
             module

@@ -128,7 +128,7 @@ pub(crate) fn innermost(error: &str) -> &str {
 /// How a command ended, without its words.
 fn says_nothing(part: &str) -> bool {
     const ENDS: &[&str] = &["exit status ", "exit code ", "command terminated with exit code ", "signal: "];
-    ["", "interrupt", "killed", "terminated"].contains(&part)
+    ["", "signal", "interrupt", "killed", "terminated"].contains(&part)
         || ENDS.iter().any(|end| part.starts_with(end))
         || part.chars().all(|c| c.is_ascii_digit())
 }
@@ -147,6 +147,10 @@ mod tests {
             ("failed the check: gave up waiting after 20 retries. <nil>", "gave up waiting after 20 retries"),
             ("failed to start: no such host.", "no such host"),
             ("failed: failed to create pool a. signal: interrupt", "failed to create pool a. signal: interrupt"),
+            (
+                "failed: failed to initialize pool a. : signal: interrupt",
+                "failed to initialize pool a. : signal: interrupt",
+            ),
             ("exit status 2", "exit status 2"),
             ("", ""),
         ] {

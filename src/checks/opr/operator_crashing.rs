@@ -7,6 +7,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::known::{cure_of, named_by};
 use crate::facts::{Facts, Gap, Log, LogLine, Settled};
 use crate::knowledge::Step;
+use crate::lang::cause;
 use crate::objects::kube::{ContainerStatus, Pod, Terminated};
 use crate::say;
 use crate::shell::Command;
@@ -106,7 +107,7 @@ fn finding(
         let why = words.map_or_else(|| say!("its last words are not known"), |line| say!("{}", innermost(&line.text)));
         (why, Remedy::guided(say!("repair what its last log lines name")), None)
     };
-    let summary = say!("the operator crashes ({} restarts): {}", status.restart_count, why);
+    let summary = say!("the operator crashes ({} restarts): {}", status.restart_count, cause(&why));
     let excerpt = match end {
         Some(end) => format!("exit code {}, reason {}, {} restarts", end.exit_code, end.reason, status.restart_count),
         None => format!("{}, {} restarts", status.waiting_reason(), status.restart_count),

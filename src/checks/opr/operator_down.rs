@@ -4,8 +4,9 @@ use super::{OPERATOR, ago, older, operator, operator_object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::img::rook_versions_mixed::LABEL;
+use crate::checks::scaled::ScaledToZero;
 use crate::facts::{Facts, Gap, Settled, kinds, optional};
-use crate::objects::kube::{Deployment, condition};
+use crate::objects::kube::condition;
 use crate::say;
 use crate::shell::{Command, quoted};
 
@@ -41,8 +42,8 @@ const GRACE: SignedDuration = SignedDuration::from_mins(2);
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let object = operator_object(facts)?;
     let Some(operator) = operator(facts)? else { return Ok(Answered::judged(vec![absent(facts, object)?])) };
-    if operator.spec.replicas == Some(0) {
-        return Ok(Answered::judged(vec![scaled_down(facts, operator, object)?]));
+    if let Some(scaled) = ScaledToZero::of(operator) {
+        return Ok(Answered::judged(vec![scaled_down(facts, scaled, object)?]));
     }
     let available = condition(&operator.status.conditions, "Available");
     let since = match available {
@@ -83,15 +84,8 @@ fn absent(facts: &Facts<'_>, object: ObjectRef) -> Result<Finding, Gap> {
     Ok(Finding::warning(object, summary, remedy).evidence([evidence]))
 }
 
-fn scaled_down(facts: &Facts<'_>, operator: &Deployment, object: ObjectRef) -> Result<Finding, Gap> {
-    let writer = operator.metadata.written_by(&["f:spec", "f:replicas"]);
-    let when = writer.and_then(|writer| writer.time);
-    let who = writer.map_or_else(|| say!("unknown"), |writer| say!("{}", writer.manager));
-    let by = match when {
-        Some(at) => say!("{}, {} ago", who, ago(facts, at)),
-        None => who,
-    };
-    let summary = say!("the operator is scaled to 0 (by {})", by);
+fn scaled_down(facts: &Facts<'_>, scaled: ScaledToZero<'_>, object: ObjectRef) -> Result<Finding, Gap> {
+    let summary = scaled.attributed(facts, say!("the operator is scaled to 0"));
     let ns = &object.namespace;
     let remedy = Remedy::guided(say!(
         "ask first whether a restore of quorum, the removal of an OSD or planned maintenance is going on; if not, scale it up. A daemon that is scaled to 0 or replaced by a *-maintenance Deployment is a sign of such work"
@@ -104,9 +98,8 @@ fn scaled_down(facts: &Facts<'_>, operator: &Deployment, object: ObjectRef) -> R
             .step(Command::reads(format!("kubectl -n {ns} rollout status deploy/{OPERATOR} --timeout=5m"))),
         _ => remedy.step(Command::changes(scale).when("if no such work is going on")),
     };
-    let evidence = Evidence::field(&object, "spec.replicas", format!("0, written by {}", by.english())).at(when);
-    let finding = Finding::warning(object, summary, remedy).since(when).lacks(Some(&[]));
-    Ok(finding.evidence([evidence]).evidence(stopped.into_iter().flatten()))
+    let finding = Finding::warning(object, summary, remedy).since(scaled.at).lacks(Some(&[]));
+    Ok(finding.evidence([scaled.evidence]).evidence(stopped.into_iter().flatten()))
 }
 
 /// The first daemons that somebody has stopped or is working on. None where that cannot be read.

@@ -5,7 +5,8 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, Lack, ObjectRef, Remedy};
 use crate::checks::ceph::rule_limit;
 use crate::facts::{Facts, Gap, Settled, known};
-use crate::knowledge::{Step, first_complaints};
+use crate::knowledge::{Failure, Step, first_complaints};
+use crate::lang::cause;
 use crate::objects::kube::condition;
 use crate::objects::rook::CephCluster;
 use crate::say;
@@ -110,11 +111,12 @@ fn failed_condition(cluster: &CephCluster) -> Option<Finding> {
 }
 
 fn told(object: ObjectRef, error: &str) -> Finding {
-    let (meaning, cure) = match Step::Reconcile.failure(error) {
-        Some(failure) => (failure.why(), failure.cure()),
-        None => (say!("{}", innermost(&first_complaints(error))), say!("repair what the end of the error names")),
-    };
-    let summary = say!("the operator cannot reconcile {} {}: {}", object.kind, object.name, meaning);
+    let failure = Step::Reconcile.failure(error);
+    // The error itself says more than a generic reading of it.
+    let meaning =
+        failure.filter(|it| !it.weak).map_or_else(|| say!("{}", innermost(&first_complaints(error))), Failure::why);
+    let cure = failure.map_or_else(|| say!("repair what the end of the error names"), Failure::cure);
+    let summary = say!("the operator cannot reconcile {} {}: {}", object.kind, object.name, cause(&meaning));
     let remedy = Remedy::open(say!("{}; the operator tries again by itself", cure));
     Finding::warning(object, summary, remedy)
 }

@@ -49,7 +49,7 @@ pub(super) fn stuck(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<F
                 "find the kind that cannot be listed: a CustomResourceDefinition whose conversion webhook is gone, or an APIService without its Service. One such kind stops the garbage collector for the whole cluster. Removing the finalizer by hand helps only until the next reconcile"
             ))
             .step(Command::reads("kubectl get apiservices | grep False"));
-            Finding::warning(object, summary, remedy).evidence(suspects(facts)?)
+            Finding::warning(object, summary, remedy).inferred().evidence(suspects(facts)?)
         }
         None => {
             let summary = say!(

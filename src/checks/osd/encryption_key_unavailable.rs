@@ -5,6 +5,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severi
 use crate::checks::ceph::edit_cluster;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
+use crate::lang::cause;
 use crate::objects::kube::{Event, condition};
 use crate::objects::rook::CephCluster;
 use crate::say;
@@ -62,7 +63,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn refused(cluster: &Cluster, object: &CephCluster) -> Option<Finding> {
     let failed = condition(&object.status.conditions, "Progressing").filter(|it| it.status == "False")?;
     let (_, why) = failed.message.split_once("failed to validate kms connection details: ")?;
-    let summary = say!("the operator cannot use the key management service of spec.security.kms: {}", why);
+    let summary = say!("the operator cannot use the key management service of spec.security.kms: {}", cause(&why));
     let remedy = Remedy::guided(say!(
         "correct connectionDetails and tokenSecretName, or bring the service back; the operator tries again by itself"
     ))

@@ -68,7 +68,7 @@ pub(super) fn by_limit(cluster: &Cluster, object: &CephCluster, finding: Finding
     );
     remedy.edit_steps(|steps| steps.insert(0, Command::changes(patch_cluster(cluster, NO_LIMIT))));
     let set = Evidence::field(&ObjectRef::cluster(cluster), "spec.resources.prepareosd.limits.memory", limit);
-    Finding { summary, remedy, ..finding }.evidence([set])
+    Finding { summary, remedy, ..finding }.inferred().evidence([set])
 }
 
 /// Whether the next run found the disk used, by something that is no OSD.

@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{OsdPods, by_osd, crush_name};
 use crate::activity::is_blocked;
-use crate::facts::{Facts, Gap, Settled, Unknown, both, known};
+use crate::facts::tables::PodRow;
+use crate::facts::{Facts, Gap, Settled, Unknown, both, known, optional};
 use crate::objects::ceph::{OsdTree, Status, TreeNode};
 
 /// An OSD that is not well.
@@ -72,10 +73,16 @@ pub(super) fn look<'s>(facts: &Facts<'s>) -> Result<Sight<'s>, Gap> {
     sight.find_hosts(facts)?;
     for osd in sight.lost.iter_mut().filter(|osd| osd.is_starting()) {
         for row in osd.pods.iter().flat_map(|pods| pods.rows.iter()) {
-            osd.is_blocked |= is_blocked(facts, row)?;
+            osd.is_blocked |= is_blocked(facts, row)? || is_cut_off(facts, row)?;
         }
     }
     Ok(sight)
+}
+
+/// Whether an OSD that runs has joined already, and has since lost its peers.
+fn is_cut_off(facts: &Facts<'_>, row: &PodRow) -> Result<bool, Gap> {
+    let log = if row.is_well() { optional(facts.log(&row.ns, &row.name, "osd"))? } else { None };
+    Ok(log.is_some_and(|log| log.last_of(&["heartbeat_check: no reply", "wrongly marked me down"]).is_some()))
 }
 
 impl<'s> Sight<'s> {

@@ -5,7 +5,9 @@ use std::collections::BTreeSet;
 use super::lost::{Lost, Sight};
 use super::{meanwhile, names, restart_osds};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::facts::Cluster;
+use crate::checks::scaled::ScaledToZero;
+use crate::facts::{Cluster, Facts, Gap};
+use crate::objects::kube::Deployment;
 use crate::say;
 use crate::shell::Command;
 
@@ -60,9 +62,7 @@ pub(super) fn remedy(cluster: &Cluster, osds: &[&Lost<'_>]) -> Remedy {
         return Remedy::advice(say!("start the OSD again where it runs, outside of this cluster"));
     }
     if first.pods.is_none() {
-        let scale = format!("kubectl -n {} scale deployment rook-ceph-osd-{} --replicas=1", cluster.ns, first.id);
-        return Remedy::guided(say!("bring the OSD's Deployment back to one replica"))
-            .step(Command::changes(scale).when("if no maintenance is going on"));
+        return Remedy::guided(say!("fix what keeps the Deployment of the OSD from creating its pod"));
     }
     if first.is_unheard() {
         let remedy =
@@ -72,4 +72,26 @@ pub(super) fn remedy(cluster: &Cluster, osds: &[&Lost<'_>]) -> Remedy {
     let remedy = Remedy::guided(say!("repair what keeps the pod from running; the OSD then joins again by itself"));
     // Where several are down, each may hold the last copy of something.
     if osds.len() == 1 { meanwhile(remedy, cluster, first.id) } else { remedy }
+}
+
+/// The finding with its cause, if all of its OSDs are scaled to 0.
+pub(super) fn scaled_down(facts: &Facts<'_>, osds: &[&Lost<'_>], finding: Finding) -> Result<Finding, Gap> {
+    let Cluster { ns, external, .. } = facts.cluster()?;
+    let without_pod = osds.iter().filter(|osd| osd.pods.is_none() && !external);
+    let read =
+        facts.each(without_pod, |facts, osd| facts.object::<Deployment>(ns, &format!("rook-ceph-osd-{}", osd.id)))?;
+    let scaled = read.seen.iter().filter_map(|(_, it)| Some((&(*it)?.metadata.name, ScaledToZero::of((*it)?)?)));
+    let scaled: Vec<(&String, ScaledToZero<'_>)> = scaled.collect();
+    let Some((_, first)) = scaled.first().filter(|_| scaled.len() == osds.len()) else { return Ok(finding) };
+    let summary = match scaled.len() {
+        1 => say!("{}, because its Deployment is scaled to 0", finding.summary),
+        _ => say!("{}, because their Deployments are scaled to 0", finding.summary),
+    };
+    let summary = first.attributed(facts, summary);
+    let names = scaled.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>().join(" ");
+    let scale = Command::changes(format!("kubectl -n {ns} scale deployment {names} --replicas=1"));
+    let remedy = Remedy::proved(say!("bring the OSD's Deployment back to one replica"))
+        .step(scale.when("if no maintenance is going on"));
+    let evidence = scaled.iter().map(|(_, it)| it.evidence.clone()).chain(finding.evidence).collect();
+    Ok(Finding { summary, remedy, evidence, has_reason: true, ..finding }.since(first.at))
 }

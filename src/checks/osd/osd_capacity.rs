@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 
 use jiff::SignedDuration;
 
-use super::{coarse_pool, osd_not_enlarged, wrong_weight};
+use super::{coarse_pool, low_ratio, osd_not_enlarged, wrong_weight};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::pool_full::is_of_quota;
@@ -19,7 +19,7 @@ use crate::shell::Command;
 check! {
     /// # What it looks at
     /// The health codes OSD_FULL, OSD_BACKFILLFULL and OSD_NEARFULL, the OSDs that they name and, only when one is
-    /// raised, how full `ceph osd df` says that these are.
+    /// raised, how full `ceph osd df` says that these are, and the thresholds in `ceph osd dump`.
     ///
     /// # Why it matters
     /// One full OSD (95 %) stops all writes to every pool that has data on it: clients hang, without any error. A
@@ -38,7 +38,7 @@ check! {
     /// Ceph: health codes OSD_FULL, OSD_BACKFILLFULL and OSD_NEARFULL, "Storage Capacity". Rook: `spec.storage`,
     /// `fullRatio`.
     "OSD008" "osd-capacity" Osd,
-    needs: [Discovery, CephClusters, CephHealth, CephStatus, OsdDf, OsdTree, Pools, Objects],
+    needs: [Discovery, CephClusters, CephHealth, CephStatus, OsdDf, OsdDump, OsdTree, Pools, Objects],
     breaks: Space,
 }
 
@@ -54,11 +54,14 @@ const UNEVEN: f64 = 10.0;
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let health = facts.ceph_health()?;
     let codes = raised(health, CODES);
-    let Some((_, fullest)) = codes.first() else { return Ok(Answered::passed()) };
+    let Some((code, fullest)) = codes.first() else { return Ok(Answered::passed()) };
     // How full each is makes the finding clearer, and it stands without.
     let (cluster, usage) = (facts.cluster()?, optional(facts.osd_df())?);
     let uneven = usage.filter(|usage| is_uneven(fullest, usage));
     let found = finding(cluster, health, &codes, usage, uneven.is_some());
+    if let Some(found) = low_ratio::explain(facts, code, &found)? {
+        return Ok(Answered::judged(vec![found]));
+    }
     let misfits = usage.map(wrong_weight::find).unwrap_or_default();
     let mut found = if !cluster.external
         && let Some(behind) = osd_not_enlarged::behind(facts)?
@@ -108,7 +111,7 @@ fn finding(
     };
     let mut remedy = if full.is_some() {
         Remedy::guided(say!(
-            "add OSDs, or delete data; for that you may raise the full ratio by a few per cent (ceph osd set-full-ratio), but set it back afterwards"
+            "enlarge the disks or PVCs of the full OSDs and restart their pods, add OSDs, or delete data; for that you may raise the full ratio by a few per cent (ceph osd set-full-ratio), but set it back afterwards"
         ))
         .step(Command::changes(ceph_command(cluster, "osd set-full-ratio 0.96")).when("only for as long as deleting takes"))
         .step(Command::changes(ceph_command(cluster, "osd set-full-ratio 0.95")).when("when there is room again"))

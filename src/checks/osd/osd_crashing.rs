@@ -15,6 +15,7 @@ use crate::checks::opr::older;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, optional};
 use crate::knowledge::{Failure, Step, Words};
+use crate::lang::cause;
 use crate::objects::kube::{ContainerStatus, Pod};
 use crate::say;
 use crate::shell::Command;
@@ -207,7 +208,7 @@ fn finding(cluster: &Cluster, crashes: &[Crash<'_>]) -> Option<Finding> {
     let ids = || crashes.iter().map(|crash| crash.id);
     let (summary, remedy) = match first.reason {
         Some(reason) => (
-            say!("{} does not start (container {}): {}", names(ids()), container, reason.why()),
+            say!("{} does not start (container {}): {}", names(ids()), container, cause(&reason.why())),
             cure(cluster, reason, crashes),
         ),
         None => (

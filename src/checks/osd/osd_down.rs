@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::lost::{Lost, Sight, look};
-use super::lost_told::{evidence, remedy, summary, while_cordoned};
+use super::lost_told::{evidence, remedy, scaled_down, summary, while_cordoned};
 use super::{deployed, deployment, networks, unanswered};
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Place, Severity};
@@ -64,6 +64,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for osds in &groups {
         let found = finding(cluster, &networks, &sight, osds, severity);
         let found = unanswered::explain(facts, osds, &sight.pods, found)?;
+        let found = scaled_down(facts, osds, found)?;
         let host = osds.first().map_or("", |osd| osd.host.as_str());
         // One node at a time is maintenance; a second one that is down meanwhile is not.
         let severity = if planned.contains(host) && groups.len() == 1 { Severity::Info } else { found.severity };

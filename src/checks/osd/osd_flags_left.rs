@@ -142,7 +142,11 @@ fn whole_cluster(cluster: &Cluster, raised: &[&str], nodes: &[NodeRow]) -> Vec<F
                 .detail(detail)
                 .evidence([Evidence::ceph("status", format!("OSDMAP_FLAGS: {} flag(s) set", raised.join(",")))]);
             // Nothing is read or written then, though every OSD is up.
-            if detail == "pause" { found.denies(State::Data) } else { found }
+            if detail != "pause" {
+                return found;
+            }
+            let summary = say!("unset the flag if no maintenance is going on: clients then go on by themselves");
+            Finding { remedy: Remedy { summary, ..found.remedy }, ..found }.denies(State::Data)
         })
     });
     found.collect()

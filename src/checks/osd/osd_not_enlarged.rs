@@ -10,7 +10,7 @@ use crate::checks::node::quantity::{bytes, text};
 use crate::checks::opr::failures::innermost;
 use crate::checks::opr::older;
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both, optional};
-use crate::lang::listed;
+use crate::lang::{cause, listed};
 use crate::objects::ceph::{OsdDf, OsdTree, OsdUsage, Status};
 use crate::objects::kube::{Claim, Event, Pod};
 use crate::say;
@@ -94,7 +94,7 @@ fn refused(facts: &Facts<'_>, claims: &[Claim]) -> Result<Option<Finding>, Gap> 
     let summary = say!(
         "the volumes of OSDs cannot be enlarged ({}): {}",
         listed(objects.iter().take(SHOWN).map(|object| &object.name)),
-        say!("{}", innermost(&event.message))
+        cause(&say!("{}", innermost(&event.message)))
     );
     let remedy = Remedy::open(say!(
         "repair what the end of the message names; the resizer tries again by itself. Then restart these OSDs one by one, so that they take the new size"

@@ -237,7 +237,7 @@ fn forgotten(cluster: &Cluster, object: &CephCluster, osds: &BTreeSet<i64>) -> O
     ))
     .step(Command::reads(format!("df -hT {}", quoted(path))).on("the node of each monitor"))
     .step(Command::disrupts(format!("kubectl -n {} scale deployment rook-ceph-operator --replicas=0", cluster.operator_ns)).when("before the store is put back or rebuilt"));
-    unknown_to_ceph(cluster, Severity::Critical, osds, summary, remedy)
+    unknown_to_ceph(cluster, Severity::Critical, osds, summary, remedy).map(Finding::inferred)
 }
 
 fn unknown_to_ceph(

@@ -10,6 +10,7 @@ use crate::checks::opr::failures::innermost;
 use crate::facts::tables::{JobRow, PodRow};
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, both, kinds};
 use crate::knowledge::Step;
+use crate::lang::cause;
 use crate::say;
 use crate::state::State;
 
@@ -95,9 +96,9 @@ fn finding(
     };
     let on = pod.map_or("", |pod| pod.node.as_str());
     let summary = if on.is_empty() {
-        say!("the job {} failed: {}", job.name, why)
+        say!("the job {} failed: {}", job.name, cause(&why))
     } else {
-        say!("the job {} failed on {}: {}", job.name, on, why)
+        say!("the job {} failed on {}: {}", job.name, on, cause(&why))
     };
     let state = format!("{} {}", job.status, job.completions);
     Finding::new(severity, object.clone(), summary, once_more(remedy, cluster, &job.name))

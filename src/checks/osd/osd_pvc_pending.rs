@@ -8,6 +8,7 @@ use crate::checks::node::unschedulable;
 use crate::checks::opr::older;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both, known};
+use crate::lang::cause;
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
 use crate::objects::rook::{CephCluster, Storage};
 use crate::say;
@@ -143,7 +144,7 @@ fn finding(
         0 => say!("{}", object.name),
         more => say!("{} and {} more", object.name, more),
     };
-    let summary = say!("PVCs of device set {} are Pending ({}): {}", set, claims, why);
+    let summary = say!("PVCs of device set {} are Pending ({}): {}", set, claims, cause(&why));
     // That there is no such class needs no further words.
     let remedy = Remedy { is_proved: class.is_none(), ..Remedy::guided(remedy) };
     let remedy = match other_class(cluster, set, name).filter(|_| class.is_none()) {

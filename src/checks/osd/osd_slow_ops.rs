@@ -250,7 +250,9 @@ fn finding(
     let remedy = remedy.step(Command::reads(ceph_command(cluster, "osd perf"))).steps(blocked.map(Command::reads));
     let slow = if let Suspect::Disks(osds) = suspect { osds.clone() } else { BTreeSet::new() };
     let node = if let Suspect::Node(node) = suspect { Some(Place::node(*node)) } else { None };
-    Finding::new(worst(raised, Severity::Warning), object, summary, remedy)
+    // Only BlueStore's own alert and the flag name a cause. Where requests wait is a symptom.
+    let has_reason = !slow.is_empty() || hidden.is_some();
+    Finding { has_reason, ..Finding::new(worst(raised, Severity::Warning), object, summary, remedy) }
         .at(waiting.union(&slow).map(|osd| Place::daemon("osd", osd)))
         .at(mons.iter().map(|mon| Place::daemon("mon", mon)))
         .at(mds.iter().map(|mds| Place::daemon("mds", mds)))

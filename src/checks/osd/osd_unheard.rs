@@ -75,6 +75,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let remedy = remedy(facts.cluster()?, &unheard, &nodes, odd.as_ref());
     let finding = Finding::critical(ObjectRef::cluster(facts.cluster()?), summary, remedy)
+        .inferred()
         .at(unheard.iter().map(|id| Place::daemon("osd", id)))
         .at(nodes.iter().map(|node| Place::node(*node)))
         .evidence(odd.map(|odd| odd.evidence))

@@ -47,7 +47,7 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
         (None, None) => return Ok(finding),
     };
     let remedy = Remedy { is_proved: true, ..cure_of(fault, &Words::new()) };
-    Ok(Finding { summary, remedy, ..finding }.evidence([proof]))
+    Ok(Finding { summary, remedy, ..finding }.inferred().evidence([proof]))
 }
 
 /// The column may have the architecture behind it.

@@ -111,7 +111,7 @@ fn unreached(
             .iter()
             .fold(remedy, |remedy, node| remedy.step(Command::reads(format!("ip -s link show{master}")).on(*node)));
         let remedy = remedy.step(restart.when("when the frames pass"));
-        return Ok(Finding { summary, remedy, ..finding }.evidence(evidence));
+        return Ok(Finding { summary, remedy, ..finding }.inferred().evidence(evidence));
     }
     let remedy = Remedy::proved(say!(
         "open the ports 6800 to 7568 in the firewall of {}, which lets the OSDs through (firewalld: the service ceph). If they are open, large packets are lost on the way: set the MTU of the pod network to what every link carries. \"kubectl rookdoctor probe\" tells which of the two it is. Then restart these OSDs",
@@ -121,7 +121,7 @@ fn unreached(
         let open = Command::changes("firewall-cmd --permanent --add-service=ceph && firewall-cmd --reload").on(*node);
         remedy.step(open.when("if the node runs firewalld"))
     });
-    Ok(Finding { summary, remedy: remedy.step(restart), ..finding }.evidence(evidence))
+    Ok(Finding { summary, remedy: remedy.step(restart), ..finding }.inferred().evidence(evidence))
 }
 
 /// What the first of them says itself of not being heard.

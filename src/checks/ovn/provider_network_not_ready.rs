@@ -5,6 +5,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::net::storage_networks;
 use crate::facts::{Facts, Gap, both, kinds};
+use crate::lang::cause;
 use crate::objects::kube_ovn::{NodeCondition, ProviderNetwork, Subnet};
 use crate::say;
 use crate::shell::Command;
@@ -79,7 +80,7 @@ fn finding(
     let who = users.iter().map(|subnet| subnet.metadata.name.as_str()).collect::<Vec<_>>().join(", ");
     let who = if who.is_empty() { say!("no Subnet uses it") } else { say!("pods of {} have no network there", who) };
     let said = condition.map_or_else(|| say!("kube-ovn-cni does not say why"), |it| say!("{}", it.message));
-    let summary = say!("the ProviderNetwork {} is not ready on {} ({}): {}", name, node, said, who);
+    let summary = say!("the ProviderNetwork {} is not ready on {} ({}): {}", name, node, said, cause(&who));
     let remedy = Remedy::guided(say!("check that {} has the network interface that the ProviderNetwork names; name another one in customInterfaces, or exclude the node", node))
         .step(Command::reads("ip -br link").on(node))
         .step(Command::changes(format!("kubectl edit provider-networks.kubeovn.io {name}")).when("if the card has another name there, or none"));

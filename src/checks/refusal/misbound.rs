@@ -1,7 +1,7 @@
 //! Who lacks a right, and which binding gives it to an account of the same name in another namespace: so it is where a
 //! chart was rendered without its namespace.
 
-use super::{Refusal, refusal};
+use super::Refusal;
 use crate::check::{ObjectRef, Remedy, Text};
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::{ClusterRoleBinding, RoleBinding, Subject};
@@ -20,12 +20,7 @@ pub(crate) struct Binding {
     bound_in: String,
 }
 
-/// The binding that was meant for the account that these words refuse; none if there is none, or none may be read.
-pub(crate) fn behind(facts: &Facts<'_>, words: &str) -> Result<Option<Binding>, Gap> {
-    refusal(words).map_or(Ok(None), |refusal| of(facts, &refusal))
-}
-
-/// The same for a refusal.
+/// The binding that was meant for the account of a refusal; none if there is none, or none may be read.
 pub(crate) fn of(facts: &Facts<'_>, refusal: &Refusal<'_>) -> Result<Option<Binding>, Gap> {
     Ok(match refusal.place {
         Some(ns) => {

@@ -343,6 +343,17 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'if it was cleared, before it is replaced'}
   seen: 'debug 2025-03-01T08:00:00.000+0000 7f1c2d3e4f00 -1 No valid bdev label found'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
+- id: ceph-bdev-label-copy-damaged
+  says: '_check_main_bdev_label not all labels read properly'
+  in: [rook-ceph-osd]
+  lasts: true
+  means: 'a copy of the BlueStore label on the disk of this OSD was overwritten or cannot be read'
+  cure: 'Find out what else has written to the disk, and stop that. If only the label is damaged, "ceph-bluestore-tool repair" restores it from another copy while the OSD is stopped. Otherwise replace the OSD once all PGs are active+clean without it.'
+  run:
+  - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]"', on: '{node}'}
+  - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'to stop the OSD for the repair (plugin rook-ceph)'}
+  seen: 'bluestore(/var/lib/ceph/osd/ceph-2) _check_main_bdev_label not all labels read properly, 2!=1'
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-no-valid-bdev-label-found-in-osd-0
   says: 'No valid bdev label found'
   in: [rook-ceph-osd-0, rook-ceph-osd-1, rook-ceph-osd-2, rook-ceph-osd-3, rook-ceph-osd-4, rook-ceph-osd-5, rook-ceph-osd-6, rook-ceph-osd-7, rook-ceph-osd-8, rook-ceph-osd-9]

@@ -156,6 +156,7 @@ failures:
 - id: ceph-osd-start-startup-probe-failed
   step: osd-start
   says: ['Startup probe failed']
+  weak: true
   means: the kubelet ends it again and again, as its startup probe fails
   cure: 'Let the startup probe wait longer: failureThreshold 720 gives an OSD two hours to start, the default since Rook 1.9.3. The change makes Rook restart all OSDs. Do not delete the pod afterwards, as its start would begin again'
   run:
@@ -177,6 +178,7 @@ failures:
 - id: ceph-osd-start-liveness-probe-failed
   step: osd-start
   says: ['Liveness probe failed']
+  weak: true
   means: the kubelet ends it again and again, as its liveness probe fails
   cure: 'Disable the liveness probe of the OSDs until they have started: replaying their log can take long. Then enable it again. Each of these changes makes Rook restart all OSDs, and an OSD that is starting begins again'
   run:
@@ -239,6 +241,7 @@ failures:
 - id: ceph-osd-prepare-failed-run-ceph-volume
   step: osd-prepare
   says: ['failed to run ceph-volume']
+  weak: true
   means: ceph-volume failed
   cure: repair what ceph-volume names, then delete the job and restart the operator
   seen: 'failed to configure devices: failed to initialize devices: failed to run ceph-volume. command ''ceph-volume --log-path /tmp/ceph-log raw prepare --bluestore --data /dev/sde'' failed: (5) Input/output error: exit status 1'
@@ -352,6 +355,7 @@ failures:
   step: mon-start
   says: ['unable to bind to', 'unable to bind monitor to']
   name: bind
+  weak: true
   means: it cannot bind its address
   cure: free ports 3300 and 6789 on its node, and give its pod the address that the monitor is known by; delete no monitor
   seen: unable to bind monitor to [v2:10.0.0.7:3300/0,v1:10.0.0.7:6789/0]

@@ -388,6 +388,7 @@ messages:
 - id: ceph-pg-no-primary-osd
   says: 'pg {pg} has no primary osd'
   lasts: true
+  refuted_by: ['OSDs up']
   means: 'all OSDs that should hold PG {pg} are down, so it can be neither checked nor repaired'
   cure: 'Bring these OSDs back first; `ceph pg map {pg}` names them.'
   look: ['Pods {ns} app=rook-ceph-osd']

@@ -575,6 +575,7 @@ messages:
 - id: ceph-verify-csum-bad-checksum
   says: '_verify_csum bad {...} checksum'
   in: [rook-ceph-osd]
+  scope: disk
   means: the disk returned other data than the OSD wrote; the disk is failing or something else wrote to it
   cure: Replace the disk if its SMART values or the kernel log show errors, after all PGs are active+clean without this OSD. Make sure that no second OSD, mount or VM uses it. A few such errors are repaired from the other copies.
   run:

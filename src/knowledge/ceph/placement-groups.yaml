@@ -152,6 +152,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-no-reported-stats-not-all-pgs-active
   says: 'have no reported stats, and not all PGs are active+clean'
+  refuted_by: ['OSDs up']
   means: the OSD is down, and Ceph cannot tell whether others hold all of its data before the placement groups are clean
   cure: Wait until all placement groups are active+clean, then ask again; the removal goes on by itself. If they never become clean, bring back OSDs that are down or make room first. Do not force the removal meanwhile.
   seen: 'Error EAGAIN: OSD(s) 143 have no reported stats, and not all PGs are active+clean; we cannot draw any conclusions.'
@@ -169,6 +170,7 @@ messages:
 - id: ceph-pg-down-acting
   says: 'pg {pg} is down{...}acting ['
   lasts: true
+  refuted_by: ['OSDs up']
   means: 'an OSD that may hold the newest data of PG {pg} is down, so the others do not serve the PG without it'
   cure: 'Start that OSD: the answer of the query names it under "blocked_by" or "down_osds_we_would_probe". Mark it as lost only if its disk is destroyed for good, since its last writes are then gone.'
   look: ['Pods {ns} app=rook-ceph-osd']
@@ -346,6 +348,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-stuck-stale
   says: 'stuck stale'
+  refuted_by: ['OSDs up']
   means: no OSD has reported this PG for a while; all that hold it are down
   cure: Start the OSDs that the line names behind "last acting"; the PG then comes back by itself.
   look: ['Pods {ns} app=rook-ceph-osd']

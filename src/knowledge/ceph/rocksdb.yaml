@@ -212,6 +212,7 @@ messages:
   says: 'failed to open super: {...}Input/output error'
   in: [rook-ceph-osd]
   lasts: true
+  scope: disk
   means: 'the first record of this OSD''s database cannot be read: the disk is failing, or something else has written to it'
   cure: 'Look at the kernel log and the SMART data of the disk. If all PGs are active+clean without this OSD, replace it. If PGs have no other copy, keep the disk untouched and get help.'
   run:

@@ -238,6 +238,16 @@ messages:
   cure: 'Create a CephFilesystemSubVolumeGroup {group} for this file system, or look why the operator has not made it. Volumes that lay in a deleted group are gone with it.'
   seen: 'Error ENOENT: subvolume group ''csi'' does not exist'
   source: https://github.com/rook/rook/issues/6183
+- id: csi-subvolume-group-missing-in-external-cluster
+  says: 'subvolume group ''{group}'' does not exist'
+  if: ['CephCluster spec.external.enable']
+  lasts: true
+  means: the filesystem of the external cluster has no subvolume group {group}, and neither Rook nor ceph-csi 3.10 and later creates it there
+  cure: Create the subvolume group on the external Ceph cluster. The PVCs are then provisioned by themselves.
+  run:
+  - {changes: 'ceph fs subvolumegroup create {filesystem} {group}', on: external-ceph}
+  seen: 'Error ENOENT: subvolume group ''csi'' does not exist'
+  source: https://github.com/ceph/ceph-csi/issues/6346
 - id: csi-subvolume-group-does-not-exist-3-10-ceph
   says: 'subvolume group ''{group}'' does not exist'
   if: ['CephCluster no spec']

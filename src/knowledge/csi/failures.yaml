@@ -156,6 +156,7 @@ failures:
   step: volume-call
   says: ['timed out waiting for external-attacher of']
   name: not-attached
+  weak: true
   means: 'the driver''s csi-attacher does not attach the volume'
   cure: 'bring the pods of the driver''s controller back to Ready; if they are, restart them, so that another csi-attacher takes the lead'
   lacks: [Controller, Driver]
@@ -165,6 +166,7 @@ failures:
   step: volume-call
   says: [DeadlineExceeded, 'an operation with the given Volume ID', 'timed out waiting for']
   name: hangs
+  weak: true
   means: Ceph does not answer in time
   cure: 'repair what does not answer: monitors without quorum, inactive PGs, or the network between the plugin and the OSDs. If all is well again and it still hangs, restart the plugin: it keeps the lock of a call that never ended'
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = DeadlineExceeded desc = context deadline exceeded'

@@ -68,6 +68,7 @@ messages:
 - id: csi-possible-ms-mode-mismatch
   says: 'possible ms_mode mismatch'
   lasts: true
+  refuted_by: ['StorageClass/{storageclass} no parameters.mapOptions']
   means: 'the kernel of the node and the monitors do not agree how to talk: mapOptions of the StorageClass ask for another ms_mode than the monitors offer at the address in use'
   cure: 'If the monitors speak only msgr2 (requireMsgr2 or encryption in spec.network of the CephCluster), set mapOptions: "krbd:ms_mode=prefer-crc" (with encryption ms_mode=secure) in the StorageClass; the kernel must be 5.11 or newer. If they listen on port 6789 only, take ms_mode out. A StorageClass cannot be changed, so delete it and make it again; volumes that exist keep the old options.'
   look: ['StorageClass/{storageclass} parameters.mapOptions', 'CephCluster spec.network.connections']
@@ -76,6 +77,27 @@ messages:
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with ms_mode in mapOptions corrected'}
   seen: 'rpc error: code = Internal desc = rbd: map failed with error an error (exit status 22) and stderror rbd: failed to get mon address (possible ms_mode mismatch) occurred while running rbd args'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/krbd.cc
+- id: csi-ms-mode-unset-with-msgr2
+  says: 'possible ms_mode mismatch'
+  if: ['CephCluster spec.network.connections.requireMsgr2', 'StorageClass/{storageclass} no parameters.mapOptions']
+  lasts: true
+  means: requireMsgr2 is set, so the mons offer only msgr2, but the volume is mapped without ms_mode and the kernel looks for a msgr1 address
+  cure: Set rbd_default_map_options to ms_mode=prefer-crc. Unlike a new StorageClass, that also applies to existing volumes, and the kubelet retries by itself. The kernel must be 5.11 or newer.
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global rbd_default_map_options ms_mode=prefer-crc'}
+  seen: 'rbd: failed to get mon address (possible ms_mode mismatch)'
+  source: https://github.com/rook/rook/pull/11523
+- id: csi-ms-mode-unset-with-encryption
+  says: 'possible ms_mode mismatch'
+  if: ['CephCluster spec.network.connections.encryption.enabled', 'StorageClass/{storageclass} no parameters.mapOptions']
+  lasts: true
+  overrides: [csi-ms-mode-unset-with-msgr2]
+  means: encryption is on, so the mons offer only msgr2, but the volume is mapped without ms_mode and the kernel looks for a msgr1 address
+  cure: Set rbd_default_map_options to ms_mode=secure. Unlike a new StorageClass, that also applies to existing volumes, and the kubelet retries by itself. The kernel must be 5.11 or newer.
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global rbd_default_map_options ms_mode=secure'}
+  seen: 'rbd: failed to get mon address (possible ms_mode mismatch)'
+  source: https://github.com/rook/rook/pull/11523
 - id: csi-rbd-map-2-no-such-file-directory
   says: 'rbd: map failed: (2) No such file or directory'
   means: the image or its pool does not exist for the user of the node plugin, or the kernel has no rbd module

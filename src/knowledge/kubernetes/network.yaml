@@ -140,6 +140,8 @@ messages:
   source: https://github.com/golang/go/blob/master/src/net/net.go
 - id: kubernetes-lookup-read-udp-connection-refused
   says: 'lookup {host} on {server}: read udp {...}: read: connection refused'
+  refuted_by: ['Pods kube-system k8s-app=kube-dns ready']
+  unless: 'pull {...}image'
   means: 'no pod of CoreDNS is ready, so names such as {host} do not resolve'
   cure: Get the pods of CoreDNS to run. If they are Pending, make room on a node; if they crash, correct the Corefile in the ConfigMap coredns; if they are stuck in ContainerCreating or not ready, repair the pod network. The programs go on once names resolve.
   look: ['Pods kube-system k8s-app=kube-dns']

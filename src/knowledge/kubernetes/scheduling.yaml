@@ -370,6 +370,7 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-ebs-csi-aws-agent-not-ready
   says: 'taint {...}ebs.csi.aws.com/agent-not-ready'
+  refuted_by: ['Pods kube-system app=ebs-csi-node ready']
   means: 'the EBS driver has not started on these nodes yet'
   cure: 'Bring the pod ebs-csi-node on these nodes to Running; it takes the taint away itself. If the driver is not used, take the taint out of the node group.'
   look: ['Pods kube-system app=ebs-csi-node']
@@ -391,6 +392,7 @@ messages:
   source: https://github.com/kubernetes-sigs/karpenter/blob/main/pkg/apis/v1/taints.go
 - id: kubernetes-taint-node-cilium-agent-not-ready
   says: 'taint {...}node.cilium.io/agent-not-ready'
+  refuted_by: ['Pods kube-system k8s-app=cilium ready']
   means: 'the Cilium agent has not started on these nodes yet'
   cure: 'Bring the pod of Cilium on these nodes to Running; the agent takes the taint away itself.'
   look: ['Pods kube-system k8s-app=cilium']

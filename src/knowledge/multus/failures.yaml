@@ -2,7 +2,7 @@
 failures:
 - id: multus-sandbox-multus-socket
   step: sandbox
-  says: ['multus.sock', 'Daemon not reachable over socketfile']
+  says: ['multus.sock', 'Daemon not reachable over socketfile', 'CmdAdd (shim): timed out waiting for the condition']
   name: multus-socket
   means: the Multus daemon of the node does not answer
   cure: restart the Multus pod of that node
@@ -102,6 +102,7 @@ failures:
   step: sandbox
   says: ['no address allocated']
   name: no-address
+  weak: true
   means: kube-ovn-controller gave no address
   cure: restart kube-ovn-controller, which then looks at every pod again
   run:

@@ -1,6 +1,7 @@
 messages:
 - id: multus-allocate-ip-address-post-http-127-0
   says: 'unable to allocate IP address: Post "http://127.0.0.1:6784'
+  refuted_by: ['Pods kube-system name=weave-net ready']
   means: Weave does not run on this node
   cure: 'Bring the weave-net pod of this node to Running; waiting pods follow by themselves. Weave is no longer maintained: plan to move to another network.'
   look: ['Pods kube-system name=weave-net']
@@ -27,6 +28,7 @@ messages:
   source: https://github.com/spidernet-io/spiderpool/blob/main/pkg/networking/networking/ipam_detection.go
 - id: multus-dial-unix-var-run-antrea-cni-sock
   says: 'dial unix /var/run/antrea/cni.sock'
+  refuted_by: ['Pods kube-system component=antrea-agent ready']
   means: antrea-agent does not run on this node, or Antrea was removed and left its configuration
   cure: 'Bring the antrea-agent pod of this node to Ready; waiting pods follow by themselves. If another network is meant to serve the node, delete 10-antrea.conflist in /etc/cni/net.d.'
   look: ['Pods kube-system component=antrea-agent']
@@ -127,6 +129,7 @@ messages:
   source: https://github.com/spidernet-io/spiderpool/blob/main/cmd/coordinator/cmd/utils.go
 - id: multus-ovn-cni-server-sock-connect
   says: 'ovn-cni-server.sock: connect'
+  refuted_by: ['Pods openshift-ovn-kubernetes app=ovnkube-node ready']
   means: ovnkube-node does not run on this node
   cure: 'Bring the ovnkube-node pod of this node to Ready and cure what it complains about; waiting pods follow by themselves.'
   look: ['Pods openshift-ovn-kubernetes app=ovnkube-node', 'Pods ovn-kubernetes app=ovnkube-node']

@@ -105,6 +105,7 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-osd-down-pgs-not-clean
   says: 'OSD(s) {...} are down and PGs are not clean'
+  refuted_by: ['OSDs up']
   means: OSDs are down and data are not yet fully copied, so Rook lets no other failure domain be drained
   cure: Bring the OSDs named there back, or wait until Ceph has copied their data; the budgets rook-ceph-osd-* then go away by themselves and the next drain succeeds.
   look: ['Pods {ns} app=rook-ceph-osd']

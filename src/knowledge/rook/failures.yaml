@@ -73,6 +73,7 @@ failures:
   step: upgrade
   says: ['ceph version job']
   name: image
+  weak: true
   means: the version of the new image could not be read
   cure: 'get the job rook-ceph-detect-version to end: set spec.cephVersion.image to a Ceph image that can be pulled, correct spec.placement.mon if its pod is Pending, or repair the pod network of its node'
   seen: 'failed the ceph version check: ceph version job returned failure with retcode 127. stdout: . stderr: ceph: command not found'
@@ -89,6 +90,7 @@ failures:
   step: upgrade
   says: ['failed to check if deployment']
   name: daemon
+  weak: true
   means: Ceph does not let the next daemon be stopped, or the last one is not back
   cure: see the daemon that the error names, and what of its kind is down
   seen: 'failed to check if deployment "rook-ceph-osd-5" can be updated. max retries exceeded, last err: deployment rook-ceph-osd-5 cannot be stopped. exit status 16'
@@ -124,6 +126,7 @@ failures:
 - id: rook-operator-start-panic
   step: operator-start
   says: ['panic:', 'fatal error:', '[signal SIG']
+  weak: true
   means: it panics
   cure: 'look for the first lines of the panic among Rook''s issues, and use the newest patch release'
   run:
@@ -215,6 +218,7 @@ failures:
 - id: rook-reconcile-waiting-monitors-reach-quorum
   step: reconcile
   says: ['waiting for monitors to reach quorum']
+  weak: true
   means: the operator waits for monitors that it cannot reach or that do not form a quorum
   cure: 'bring the monitors back to a quorum, and open ports 3300 and 6789 from the operator''s pod to them'
   seen: 'failed to check mon quorum a: failed to wait for mon quorum: exceeded max retry count waiting for monitors to reach quorum'
@@ -222,6 +226,7 @@ failures:
 - id: rook-reconcile-failed-discover-network-cidrs
   step: reconcile
   says: ['failed to discover network CIDRs']
+  weak: true
   means: 'the storage networks could not be read: a NAD, its selector or the canary job'
   cure: correct spec.network.selectors of the CephCluster, or name the networks in spec.network.addressRanges
   run:
@@ -247,6 +252,7 @@ failures:
 - id: rook-reconcile-ceph-version-job
   step: reconcile
   says: ['ceph version job']
+  weak: true
   means: 'the job that asks the image for its version did not end: image, scheduling or network'
   cure: set an image that the nodes can pull in spec.cephVersion.image, and a placement that the job can meet
   run:
@@ -256,6 +262,7 @@ failures:
 - id: rook-reconcile-failed-ceph-version-check
   step: reconcile
   says: ['failed the ceph version check']
+  weak: true
   means: 'the image''s version could not be read or is not supported'
   cure: set an image of a release that this Rook supports
   run:
@@ -297,6 +304,7 @@ failures:
 - id: rook-reconcile-failed-schedule
   step: reconcile
   says: ['failed to schedule']
+  weak: true
   means: there is no node for a pod
   cure: add a node, or loosen spec.placement of the CephCluster
   run:
@@ -306,6 +314,7 @@ failures:
 - id: rook-reconcile-timed-out
   step: reconcile
   says: ['timed out']
+  weak: true
   means: a Ceph command got no answer
   cure: 'bring back what does not answer: the quorum, the mgr, or inactive placement groups'
   seen: 'failed to update OSD deployment "rook-ceph-osd-3": timed out waiting on deployment "rook-ceph-osd-3"'
@@ -313,6 +322,7 @@ failures:
 - id: rook-reconcile-context-deadline-exceeded
   step: reconcile
   says: ['context deadline exceeded']
+  weak: true
   means: a request got no answer in time
   cure: 'bring back what the error names, or open the way to it from the operator''s pod'
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". context deadline exceeded'

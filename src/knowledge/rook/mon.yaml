@@ -333,6 +333,7 @@ messages:
 - id: rook-not-enough-monitors-would-available-after-stopping
   says: 'not enough monitors would be available {...} after stopping mons'
   lasts: true
+  refuted_by: ['Pods {ns} app=rook-ceph-mon ready']
   means: 'a mon is down already, so the operator stops no other one for its update, and it waits on and on'
   cure: 'Bring the missing mon back first: uncordon or repair its node, or let the operator replace it. If the mon is down because it needs the very change that waits (memory, placement), write the change into its Deployment by hand, or set spec.skipUpgradeChecks of the CephCluster to true until all mons are up.'
   look: ['Pods {ns} app=rook-ceph-mon']

@@ -415,11 +415,24 @@ messages:
   says: 'unable to find any IPv4 address in networks ''{range}'''
   if: ['CephCluster spec.network.addressRanges.public.*']
   lasts: true
-  means: 'spec.network.addressRanges names {value}, and this pod has no address there'
+  scope: cluster
+  overrides: [rook-node-has-no-address-in-range]
+  means: 'spec.network.addressRanges names {range}, and this pod has no address there'
   cure: 'Compare that range with the addresses of the nodes (provider host) or of the NetworkAttachmentDefinition (provider multus), and correct spec.network.addressRanges.public. Each node that runs Ceph daemons needs an address in it.'
   look: ['Node status.addresses']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  seen: '-1 unable to find any IPv4 address in networks ''192.168.20.0/24'' interfaces '''''
+  source: https://github.com/rook/rook/issues/12670
+- id: rook-node-has-no-address-in-range
+  says: 'unable to find any IPv4 address in networks ''{range}'''
+  if: ['CephCluster spec.network.provider = host', 'CephCluster spec.network.addressRanges']
+  lasts: true
+  means: node {node} has no address in {range}, a network that Ceph is configured to use
+  cure: Bring the interface of that network up on the node and give it its address, then delete the pod. Leave spec.network.addressRanges as it is, since it works on the other nodes.
+  run:
+  - {reads: 'ip -br address', on: '{node}'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when the node has the address'}
   seen: '-1 unable to find any IPv4 address in networks ''192.168.20.0/24'' interfaces '''''
   source: https://github.com/rook/rook/issues/12670
 - id: rook-validation-test-config-invalid-least-one

@@ -56,6 +56,7 @@ messages:
   says: 'error creating empty object store in {path}: (5) Input/output error'
   in: [rook-ceph-osd-prepare, rook-ceph-operator, cephcluster]
   lasts: true
+  scope: disk
   means: 'a disk of this node fails when it is written, and the prepare job ends there, so the healthy disks of the node get no OSD either'
   cure: 'Find the disk: it is the device in the line "ceph-volume raw prepare" or "ln -s" before the error, and the kernel log of the node names it, too. Take it out of spec.storage of the CephCluster (name the good disks, or narrow deviceFilter) or replace it, then restart the operator.'
   run:
@@ -141,6 +142,7 @@ messages:
 - id: rook-no-pods-found-selector-rook-ceph-mgr
   says: 'no pods found with selector "rook-ceph-mgr"'
   if: ['CephCluster spec.network.provider = multus']
+  refuted_by: ['Pods {ns} app=rook-ceph-mgr ready']
   means: 'with Multus the operator runs its rbd and radosgw-admin commands in the manager pod, and there is none'
   cure: Get a pod rook-ceph-mgr to run. If its Deployment makes none, lift the quota, policy or webhook that its events name. If the pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if it gets no interface, correct the NetworkAttachmentDefinition. Everything else then goes on by itself.
   look: ['Pods {ns} app=rook-ceph-mgr']

@@ -364,6 +364,7 @@ messages:
 - id: rook-waiting-ceph-monitors-upgrade-finish
   says: 'waiting for ceph monitors upgrade to finish.'
   if: ['Ceph health.checks.MON_DOWN']
+  refuted_by: ['Pods {ns} app=rook-ceph-mon ready']
   means: 'a monitor is down, so the operator does not go on with the upgrade of the others'
   cure: 'Bring the missing monitor back first: start its node, or uncordon it once the maintenance is over; free space if the disk there is full; correct spec.cephVersion.image of the CephCluster if the image is not pulled. The upgrade then goes on by itself.'
   look: ['Pods {ns} app=rook-ceph-mon']

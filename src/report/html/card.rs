@@ -63,9 +63,10 @@ fn title(finding: &Finding) -> Markup {
 fn body(part: &Part<'_>, at: usize) -> Markup {
     let finding = &part.report.findings[at];
     html! {
-        @if let Some(since) = finding.since { p.note { (say!("since")) " " (words::time(since, part.report)) } }
+        @if let Some(since) = finding.since { p.note { (if finding.since_is_lower_bound { say!("at least since") } else { say!("since") }) " " (words::time(since, part.report)) } }
         @if let Some(suppression) = &finding.suppressed { p.note { (say!("suppressed: {}", suppression.told())) } }
         @if let Some(note) = finding.expired_note() { p.note { (note) } }
+        @for line in finding.explanation() { p.note { (line) } }
         @if finding.unexplained {
             p.note { (say!("A symptom without a cause: none of the checks found what leads to it.")) }
         }

@@ -20,6 +20,12 @@ pub fn report(told: &[Told<'_>]) -> Report {
         activity: crate::check::Activity::Current,
         severity: *severity,
         since: None,
+        since_is_lower_bound: false,
+        confidence: crate::check::Confidence::High,
+        reason: None,
+        alternatives: Vec::new(),
+        ruled_out: Vec::new(),
+        recent_changes: Vec::new(),
         summary: format!("finding {at}"),
         objects: vec![Object {
             api_version: "v1".into(),

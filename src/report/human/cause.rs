@@ -2,21 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use textwrap::core::display_width;
-
 use super::format::severity;
 use super::{Look, evidence, tree};
-use crate::check::FixKind;
+use crate::check::{Confidence, FixKind};
 use crate::lang::Text;
 use crate::page::{Ink, Page};
 use crate::report::words::when;
 use crate::report::{Finding, Report, brief, headline};
 use crate::{plural, say};
 
-/// Lines of a remedy that is told in brief, and of its commands.
-const REMEDY: usize = 3;
-const COMMANDS: usize = 3;
-/// Consequences that are named, each of another area.
+/// Consequences that are named, of different areas first.
 const EFFECTS: usize = 3;
 /// Areas of what people notice: a monitor, an OSD, data, a volume. They are named before the machinery between.
 const NOTICED: &[&str] = &["MON", "OSD", "CEPH", "CSI"];
@@ -28,6 +23,10 @@ pub(super) fn brief<'r>(page: &mut Page, report: &'r Report, root: &'r Finding, 
     page.heading_with(&say!("HOW WE KNOW").told(report.lang), &format!(" · {}", title(report, root)));
     doubts(page, report, root);
     evidence::brief(page, report, root, look);
+    let leads = if root.confidence == Confidence::Low { root.leads(1) } else { Vec::new() };
+    leads.iter().for_each(|lead| {
+        page.hang(&[(Ink::Unknown, "  ? ")], Ink::Plain, &headline::near(report, &lead.told(report.lang)))
+    });
     effects(page, report, root);
 }
 
@@ -37,10 +36,10 @@ pub(super) fn short(page: &mut Page, report: &Report, root: &Finding) {
     page.hang(
         &[(ink, mark), (Ink::Plain, " ")],
         Ink::Plain,
-        &brief::brief(&headline::near(report, &root.summary), page.room(2)),
+        &brief::brief(&headline::near(report, &root.summary), page.room(4)),
     );
-    page.hang(&[(Ink::Plain, "  → ")], Ink::Plain, &brief::brief(&root.remedy.summary, page.room(2)));
-    page.line("    ", Ink::Command, &headline::next_here(report, root));
+    page.hang(&[(Ink::Plain, "  → ")], Ink::Plain, &root.remedy.summary);
+    page.line("    ", Ink::Command, &headline::fix_command_here(report, root));
 }
 
 /// Everything that is known of it.
@@ -59,28 +58,25 @@ pub(super) fn whole<'r>(
     page.label(&format!("{} · {}", say!("How we know").told(report.lang), title(report, root)));
     doubts(page, report, root);
     evidence::whole(page, report, root, look);
+    root.explanation().iter().for_each(|line| page.hang(&[(Ink::Plain, "    ")], Ink::Plain, &line.told(report.lang)));
     tree::draw(page, report, root, shown, look);
 }
 
-/// `OVN007 stale-after-reboot · since 10:34:43Z (7 min ago)`
+/// `OVN007 stale-after-reboot · high confidence · since 10:34:43Z (7 min ago)`
 fn title(report: &Report, root: &Finding) -> String {
-    let since = root.since.map(|since| say!("since {}", when(since, report)).told(report.lang));
+    let since = root.since.map(|since| root.began(&say!("{}", when(since, report))).told(report.lang));
     let since = since.map(|since| format!(" · {since}")).unwrap_or_default();
-    format!("{} {}{since}", root.code, root.name)
+    format!("{} {} · {}{since}", root.code, root.name, root.confidence.text().told(report.lang))
 }
 
-/// The remedy as far as there is room. Commands are shown all or not at all, as a part of them may do harm; ours shows
-/// each step with what must hold before it.
+/// The whole remedy. Where its commands are too many, ours shows each step with what must hold before it.
 pub(crate) fn brief_remedy(page: &mut Page, report: &Report, finding: &Finding) {
     let remedy = &finding.remedy;
-    let text = brief::brief(&remedy.summary, page.room(REMEDY));
-    page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &text);
-    let rows = |command: &String| (display_width(command) + 4).div_ceil(page.width());
-    let by_hand = remedy.fix != FixKind::Auto && text == remedy.summary;
-    if by_hand && !remedy.commands.is_empty() && remedy.commands.iter().map(rows).sum::<usize>() <= COMMANDS {
+    page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &remedy.summary);
+    if headline::shows_commands(remedy) {
         remedy.commands.iter().for_each(|command| page.line("    ", Ink::Command, command));
     } else {
-        page.line("    ", Ink::Command, &headline::next_here(report, finding));
+        page.line("    ", Ink::Command, &headline::fix_command_here(report, finding));
     }
 }
 
@@ -88,7 +84,7 @@ pub(crate) fn brief_remedy(page: &mut Page, report: &Report, finding: &Finding) 
 pub(super) fn remedy(page: &mut Page, report: &Report, finding: &Finding) {
     page.hang(&[(Ink::Plain, "    ")], Ink::Plain, &finding.remedy.summary);
     if finding.remedy.fix == FixKind::Auto {
-        page.line("      ", Ink::Command, &headline::next_here(report, finding));
+        page.line("      ", Ink::Command, &headline::fix_command_here(report, finding));
         page.line("    ", Ink::Dim, &say!("or by hand").told(report.lang));
     }
     finding.remedy.commands.iter().for_each(|command| page.line("      ", Ink::Command, command));
@@ -101,9 +97,6 @@ fn doubts(page: &mut Page, report: &Report, root: &Finding) {
     };
     if let Some(note) = root.expired_note() {
         tell("  ", note);
-    }
-    if root.unexplained {
-        tell("  ", say!("A symptom without a cause: none of the checks found what leads to it."));
     }
     if let Some(open) = root.open_checks() {
         tell("  ? ", open);
@@ -122,10 +115,15 @@ fn effects(page: &mut Page, report: &Report, root: &Finding) {
     below.sort_by_key(|it| (noticed(it) == NOTICED.len(), std::cmp::Reverse(it.severity), noticed(it)));
     // One of each kind says more than three of one.
     let mut areas = BTreeSet::new();
-    below.retain(|it| areas.insert(it.area.as_str()));
-    for effect in below.iter().take(EFFECTS) {
+    let (first, others): (Vec<&Finding>, Vec<&Finding>) = below.iter().partition(|it| areas.insert(it.area.as_str()));
+    // "and 1 more" takes as much room as the one.
+    let shown = if below.len() == EFFECTS + 1 { below.len() } else { EFFECTS };
+    for effect in first.iter().chain(&others).take(shown) {
         let (ink, mark) = severity(effect.severity);
         let summary = brief::gist(&headline::near(report, &effect.summary), page.room(1));
         page.hang(&[(Ink::Plain, "  "), (ink, mark), (Ink::Plain, " ")], Ink::Plain, &summary);
+    }
+    if below.len() > shown {
+        page.line("  ", Ink::Dim, &say!("and {} more (-v)", below.len() - shown).told(report.lang));
     }
 }

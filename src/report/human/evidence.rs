@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use textwrap::core::display_width;
 
 use super::Look;
+use crate::check::{Confidence, Source};
 use crate::page::{Ink, Page};
 use crate::report::words::when;
 use crate::report::{Evidence, Finding, Report, brief, headline};
@@ -16,13 +17,17 @@ const SHOWN: usize = 2;
 pub(super) fn brief(page: &mut Page, report: &Report, finding: &Finding, look: Look) {
     // One event after the other of the same kind says no more.
     let mut reasons = BTreeSet::new();
-    let reason =
-        |one: &Evidence| one.from.strip_prefix("event ").and_then(|rest| rest.split(' ').next()).map(str::to_owned);
+    let reason = |one: &Evidence| match Source::parse(&one.from) {
+        Source::Event { reason, .. } => Some(reason.to_owned()),
+        _ => None,
+    };
     let all = alike(&finding.evidence, look);
     let telling = all.iter().filter(|(one, _)| reason(one).is_none_or(|reason| reasons.insert(reason)));
-    for (one, _) in telling.take(SHOWN) {
+    for (at, (one, _)) in telling.take(SHOWN).enumerate() {
         let from = headline::near(report, &from(one));
-        let excerpt = brief::excerpt(&one.excerpt, page.room(1));
+        // Where the cause is not established, the error is all that the reader has.
+        let is_whole = at == 0 && finding.confidence == Confidence::Low;
+        let excerpt = brief::excerpt(&one.excerpt, if is_whole { usize::MAX } else { page.room(1) });
         if 6 + display_width(&from) + display_width(&excerpt) <= page.width() {
             let colon = if excerpt.is_empty() { "" } else { ": " };
             page.hang(&[(Ink::Plain, "  "), (Ink::Dim, &format!("{from}{colon}"))], Ink::Plain, &excerpt);

@@ -10,7 +10,7 @@ use crate::report::{Cluster, Report, SourceKind, Verdict, brief, headline};
 use crate::say;
 
 /// Lines of the cause; all of it is told with `-v`.
-const LINES: usize = 4;
+const LINES: usize = 6;
 
 pub(super) fn draw(page: &mut Page, report: &Report, look: Look) {
     let (ink, mark, _) = verdict_of(report);

@@ -6,10 +6,10 @@ power-cycle-healed: {truth: Healthy seconds after a node came back., roots: []}
 mon-store-corrupt-healed: {truth: Healthy after a crashing mon has synchronized again., roots: []}
 wrong-image-tag-healed: {truth: Healthy after a mistyped image was corrected., roots: []}
 noout-left: {truth: noout is set., roots: [OSD011], past: [OPR014]}
-mon-store-corrupt: {truth: The store of mon.c is corrupt., roots: [MON004], never: [device class ssd]}
-pod-security: {truth: 'The namespace enforces the baseline level, so the pod of osd.0 is not created.', roots: [NODE013], past: [OPR014]}
-pool-size-4: {truth: replicapool has size 4 on three hosts. mon.c has been back for nine minutes., roots: [CEPH004], never: [left the quorum]}
-osd-scaled-0: {truth: The Deployment of osd.1 is scaled to 0., roots: [OSD007], past: [OPR014]}
+mon-store-corrupt: {truth: The store of mon.c is corrupt., roots: [MON004], confidence: medium, reason: ceph-mon-start-store, never: [device class ssd]}
+pod-security: {truth: 'The namespace enforces the baseline level, so the pod of osd.0 is not created.', roots: [NODE013], past: [OPR014], says: [rook-ceph-osd-0]}
+pool-size-4: {truth: replicapool has size 4 on three hosts. mon.c has been back for nine minutes., roots: [CEPH004], confidence: high, says: [size 4], never: [left the quorum]}
+osd-scaled-0: {truth: The Deployment of osd.1 is scaled to 0., roots: [OSD007], past: [OPR014], confidence: high, says: [scaled to 0]}
 network-just-repaired:
   truth: A route has just been restored, and Ceph still warns of slow heartbeats. A label was removed 19 minutes ago.
   roots: [OSD009]
@@ -17,3 +17,23 @@ network-just-repaired:
 range-exhausted: {truth: 'The cluster network has no free address for the new pod of osd.2.', roots: [NET009], never: [the next new pod]}
 default-route: {truth: The public NAD has a default route to a gateway that forwards nothing., roots: [NET007], never: [osd metadata]}
 shim-busy: {truth: "After a power cycle Multus' init container fails with Text file busy.", roots: [NET002]}
+full-ratio-low: {truth: 'full_ratio is 0.002, and the OSDs are empty.', roots: [OSD008], confidence: high, says: [full_ratio is 0.002]}
+taint-mon: {truth: 'node3 has the taint dedicated=gpu, so mon.c is Pending.', roots: [MON006], confidence: high, says: [dedicated=gpu], never: [labels]}
+multus-socket-gone: {truth: The socket of Multus is gone on node2., roots: [NET003], confidence: high}
+osd-device-zeroed: {truth: The first MiB of the disk of osd.2 was zeroed., roots: [OSD006], confidence: medium, reason: ceph-bdev-label-copy-damaged}
+switch-port-mtu: {truth: A switch port drops large frames. The cluster is idle., roots: [OSD010], confidence: low, never: [osd_memory_target]}
+kube-proxy-stopped: {truth: node3 has no Service routing., roots: [OSD007], confidence: medium, reason: init-container-cannot-reach-mons}
+firewall-osd-ports:
+  truth: node2 drops the ports of its OSD and the mgr. Unrelated, mon.c is scaled to 0 and awaits its failover.
+  roots: [CEPH003, MON004]
+  confidence: medium
+  says: [osd.0 on node2]
+  never: [are down, someone unknown]
+wrong-image-tag:
+  truth: The Ceph image is mistyped, and the node's own resolver does not answer. Unrelated, node2 has disk pressure.
+  roots: [NODE010, NODE002]
+  never: [CoreDNS, got no answer]
+no-device-mapper:
+  truth: The kernel has no device mapper. Unrelated, mgr modules crash, and old ciphers are allowed.
+  roots: [OSD002, CEPH014, CEPH013]
+  never: [placement groups of the new pool]

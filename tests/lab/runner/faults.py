@@ -45,4 +45,12 @@ class Fault:
             return 'silent'
         if self.is_named_by(roots[0]):
             return 'right'
-        return 'not first' if any(map(self.is_named_by, roots)) else 'wrong'
+        if any(map(self.is_named_by, roots)):
+            return 'not first'
+        return 'unexplained' if roots[0].get('confidence') == 'low' else 'wrong'
+
+    def row(self, roots):
+        """The columns of the table that a diagnosis fills."""
+        first = roots[0] if roots else {}
+        return {'roots': [root['code'] for root in roots], 'summary': first.get('summary'),
+                'confidence': first.get('confidence'), 'diagnosis': self.judge(roots)}

@@ -33,8 +33,7 @@ class Play:
         time.sleep(self.fault.wait)
         _, roots, report = self.doctor.diagnose(self.log)
         self.save('broken', report)
-        row = {'roots': [root['code'] for root in roots], 'summary': roots[0]['summary'] if roots else None,
-               'diagnosis': self.fault.judge(roots), 'applied': None, 'healed': None}
+        row = {**self.fault.row(roots), 'applied': None, 'healed': None}
         self.say(f"{row['diagnosis']}: {' '.join(row['roots'])} {row['summary'] or ''}")
         if roots and 'no-fault' not in self.fault.requires:
             applied = [self.doctor.follow(root, self.log) for root in roots[:FOLLOWED]]

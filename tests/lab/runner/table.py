@@ -2,11 +2,11 @@
 
 
 def render(rows):
-    lines = ['| fault | network | root causes | diagnosis | applied | healed by that | quiet after |', '|---' * 7 + '|']
+    lines = ['| fault | network | root causes | diagnosis | confidence | applied | healed by that | quiet after |', '|---' * 8 + '|']
     played = {name: row for name, row in sorted(rows.items()) if 'skipped' not in row}
     for name, row in played.items():
-        cells = [name, row['network'], ' '.join(row['roots']) or '-', row['diagnosis'], row['applied'] or '-',
-                 {True: 'yes', False: 'no', None: '-'}[row['healed']], quiet(row)]
+        cells = [name, row['network'], ' '.join(row['roots']) or '-', row['diagnosis'], row.get('confidence') or '-',
+                 row['applied'] or '-', {True: 'yes', False: 'no', None: '-'}[row['healed']], quiet(row)]
         lines.append('| ' + ' | '.join(cells) + ' |')
     count = lambda holds: sum(1 for row in played.values() if holds(row))
     lines += ['', f"Of {len(played)}: {count(lambda row: row['diagnosis'] == 'right')} diagnosed right, "

@@ -21,3 +21,4 @@ add:
       - {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "rook-ceph-mon-d", "namespace": "rook-ceph", "creationTimestamp": "2024-07-09T07:49:30Z", "labels": {"app": "rook-ceph-mon", "mon": "d", "ceph_daemon_id": "d", "rook_cluster": "rook-ceph"}}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-mon", "mon": "d"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-mon", "mon": "d"}}, "spec": {"containers": [{"name": "mon", "image": "quay.io/ceph/ceph:v18.2.2", "args": ["--fsid=ceb5ecd1-bede-4852-9d37-f36073941f6e", "--public-addr=10.96.31.9", "--public-bind-addr=$(ROOK_POD_IP)"]}]}}}, "status": {"replicas": 1}}
 expect:
   silent: ["MON007", "MON010"]
+  finds: [{code: MON004, severity: info, says: [Rook is failing over mon.c]}]

@@ -14,4 +14,4 @@ patch:
       /status/containerStatuses/0/ready: false
       /status/containerStatuses/0/state: {waiting: {reason: PodInitializing}}
 expect:
-  finds: [{code: NET023, says: ["metadata.name must be set"]}]
+  finds: [{code: NET023, confidence: low, says: ["metadata.name: Required value"]}]

@@ -8,4 +8,4 @@ happens:
     since: 40m
     count: 7
 expect:
-  finds: [{code: OPR004, says: [EINVAL, ceph log last]}]
+  finds: [{code: OPR004, confidence: low, says: [failed to set the balancer mode, ceph log last]}]

@@ -9,4 +9,4 @@ happens:
       2024-07-09T07:52:05.153Z debug 2024-07-09T07:52:05.153+0000 7fb618bba700  0 [rbd_support INFO root] execute_trash_remove: task={"message": "Removing image replicapool/d03 from trash", "retry_message": ""}
 expect:
   finds:
-    - {code: OSD008, severity: warning, says: [nearly full, Add OSDs]}
+    - {code: OSD008, severity: warning, says: [nearly full, add OSDs]}

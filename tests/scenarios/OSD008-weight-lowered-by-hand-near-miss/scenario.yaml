@@ -10,4 +10,4 @@ happens:
       /summary/average_utilization: 80.2
 expect:
   finds:
-    - {code: OSD008, severity: warning, says: ["Add OSDs or delete data soon"]}
+    - {code: OSD008, severity: warning, says: ["add OSDs or delete data before"]}

@@ -1,0 +1,98 @@
+//! Explains the root causes. Findings are linked first: what follows from another finding needs no explanation of its own.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Outcome, Placed, Status};
+use crate::check::{Confidence, Finding, RuledOut, Severity};
+use crate::facts::Facts;
+use crate::reading::{self, Analysis};
+use crate::say;
+use crate::state::State;
+
+/// Checks that are named as ruled out.
+const NAMED: usize = 5;
+
+/// The candidates of each finding, by its id.
+pub(super) type Analyses = BTreeMap<String, Analysis>;
+
+/// Writes the best candidate into each root cause.
+pub(super) fn roots(facts: &Facts<'_>, findings: &mut [Placed], analyses: &mut Analyses) {
+    for at in 0..findings.len() {
+        let placed = &findings[at];
+        let Some(mut analysis) = analyses.get(&placed.id).cloned() else { continue };
+        if !placed.is_root() {
+            analysis.rate(&mut findings[at].finding);
+            continue;
+        }
+        let effects = placed.consequences.iter().map(|&effect| &findings[effect]);
+        let effects = effects.filter(|it| it.causes.len() == 1 && share_an_object(&placed.finding, &it.finding));
+        for effect in effects.filter_map(|effect| analyses.get(&effect.id)) {
+            analysis.inherit(&placed.finding, effect);
+        }
+        let Placed { id, finding, .. } = &mut findings[at];
+        analysis.explain(facts, finding);
+        reading::date(facts, finding);
+        analyses.insert(id.clone(), analysis);
+    }
+}
+
+/// Both are about one StorageClass or driver, say: what is wrong with another one is another fault.
+fn share_an_object(root: &Finding, effect: &Finding) -> bool {
+    let mut objects = root.objects.iter().filter(|object| object.kind != "CephCluster" && object.kind != "Node");
+    objects.any(|object| effect.objects.contains(object))
+}
+
+/// Says of each root cause what is missing to be sure, and gives each consequence the confidence and reason of its best root cause.
+pub(super) fn doubts(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome]) {
+    for placed in findings.iter_mut().filter(|it| it.is_root() && it.finding.explanation.confidence < Confidence::High)
+    {
+        let sound = sound(placed.state(), outcomes);
+        let Finding { summary, explanation, since, .. } = &mut placed.finding;
+        explanation.recent_changes = reading::recent_changes(facts, *since);
+        if explanation.confidence == Confidence::Low {
+            explanation.ruled_out.extend(sound);
+            *summary = say!("{}; {}", *summary, Confidence::Low.text());
+        }
+    }
+    for at in 0..findings.len() {
+        let root = &best_root(findings, at).finding.explanation;
+        let (confidence, reason) = (root.confidence, root.reason.clone());
+        let explanation = &mut findings[at].finding.explanation;
+        (explanation.confidence, explanation.reason) = (confidence, reason);
+    }
+}
+
+/// The best established root cause above a finding; the finding itself if it has no cause.
+fn best_root(findings: &[Placed], at: usize) -> &Placed {
+    let (mut open, mut seen) = (vec![at], BTreeSet::from([at]));
+    while let Some(next) = open.pop() {
+        open.extend(findings[next].causes.iter().map(|(cause, _)| *cause).filter(|cause| seen.insert(*cause)));
+    }
+    let roots = seen.into_iter().map(|at| &findings[at]).filter(|placed| placed.causes.is_empty());
+    roots.max_by_key(|placed| placed.finding.explanation.confidence).unwrap_or(&findings[at])
+}
+
+/// The checks of what a state depends on that have passed.
+fn sound(state: State, outcomes: &[Outcome]) -> Option<RuledOut> {
+    let of = |state: State| outcomes.iter().filter(move |outcome| outcome.check.state == state);
+    let has_passed = |state: &State| {
+        of(*state).any(|it| it.status == Status::Passed)
+            && of(*state).all(|it| matches!(it.status, Status::Passed | Status::NotApplicable))
+    };
+    let sound = state.rests_on().iter().map(|(lower, _)| *lower).filter(has_passed);
+    let passed = sound.flat_map(of).filter(|outcome| outcome.status == Status::Passed);
+    let passed: Vec<&str> = passed.map(|outcome| outcome.check.name).collect();
+    let (named, more) =
+        (passed.iter().take(NAMED).copied().collect::<Vec<_>>().join(", "), passed.len().saturating_sub(NAMED));
+    (!passed.is_empty()).then(|| RuledOut {
+        cause: if more == 0 { say!("{}", named) } else { say!("{} and {} more", named, more) },
+        because: say!("these checks passed"),
+    })
+}
+
+impl Placed {
+    /// A warning or critical finding that no other finding explains.
+    pub(super) fn is_root(&self) -> bool {
+        self.finding.severity > Severity::Info && self.causes.is_empty()
+    }
+}

@@ -1,0 +1,14 @@
+about: A failover began half an hour ago, and the mon is still scaled to 0.
+base: healthy-classic-podnet
+patch:
+- {path: namespaces/rook-ceph/apps/deployments.yaml, name: rook-ceph-mon-c, merge: {spec: {replicas: 0}}}
+delete:
+- {path: namespaces/rook-ceph/core/pods.yaml, name: rook-ceph-mon-c-*}
+happens:
+- log:
+    pod: rook-ceph-operator-bckfdbzfs-6v7rf
+    container: rook-ceph-operator
+    ends: |
+      2024-07-09T07:22:30.000000000Z 2024-07-09 07:22:30.000000 I | op-mon: Failing over monitor "c"
+expect:
+  finds: [{code: MON004, severity: warning, says: [mon.c is scaled to 0, scale it up], never: [unknown]}]
