@@ -50,7 +50,7 @@ pub(super) fn doubts(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Out
         let Finding { summary, explanation, since, .. } = &mut placed.finding;
         explanation.recent_changes = reading::recent_changes(facts, *since);
         if explanation.confidence == Confidence::Low {
-            explanation.ruled_out.extend(sound);
+            explanation.ruled_out.splice(..0, sound);
             *summary = say!("{}; {}", *summary, Confidence::Low.text());
         }
     }

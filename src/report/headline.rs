@@ -2,10 +2,11 @@
 
 use super::words::{ago, blindness, full_name, left, nothing_seen};
 use super::{Finding, Remedy, Report, SourceKind, Verdict};
-use crate::check::{Confidence, FixKind};
+use crate::check::{Check, Confidence, FixKind};
 use crate::checks::ALL;
 use crate::lang::{Text, listed};
 use crate::shell::quoted;
+use crate::state::State;
 use crate::vitals::{Vitals, Witness};
 use crate::{plural, say};
 
@@ -80,19 +81,23 @@ pub(super) fn shows_commands(remedy: &Remedy) -> bool {
 /// The one command to run next. It leads to something that the screen has not said.
 pub(super) fn next(report: &Report, finding: &Finding) -> String {
     let is_live = report.cluster.as_ref().is_some_and(|cluster| cluster.source == SourceKind::Live);
-    let needs_probe = finding
-        .remedy
-        .commands
-        .iter()
-        .any(|command| command.starts_with("kubectl rookdoctor") && command.ends_with(" probe"));
     match finding.confidence {
         _ if finding.area == "ACC" || !shows_commands(&finding.remedy) => fix_command(report, finding),
-        _ if needs_probe && is_live => PROBE.to_owned(),
+        _ if is_live && needs_probe(finding) => PROBE.to_owned(),
         Confidence::Low if report.timeline.is_none() => "kubectl rookdoctor -v --timeline".to_owned(),
         // After the remedy: it ends when the cluster is healthy.
         Confidence::Medium | Confidence::High if is_live => "kubectl rookdoctor --wait --timeout 10m".to_owned(),
         _ => format!("kubectl rookdoctor explain {}", finding.code),
     }
+}
+
+/// Whether only a test of the network can tell more.
+fn needs_probe(finding: &Finding) -> bool {
+    use State::{Heartbeats, MonHeard, OperatorReachesMons, Requests};
+    let is_probe = |command: &String| command.starts_with("kubectl rookdoctor") && command.ends_with(" probe");
+    let is_of_network = |check: &&Check| matches!(check.state, Heartbeats | MonHeard | OperatorReachesMons | Requests);
+    finding.remedy.commands.iter().any(is_probe)
+        || (finding.confidence == Confidence::Low && ALL.iter().any(|check| check.code == finding.code && is_of_network(check)))
 }
 
 /// The command that shows what to do, and asks before it changes anything.

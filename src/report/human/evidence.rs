@@ -25,9 +25,13 @@ pub(super) fn brief(page: &mut Page, report: &Report, finding: &Finding, look: L
     let telling = all.iter().filter(|(one, _)| reason(one).is_none_or(|reason| reasons.insert(reason)));
     for (at, (one, _)) in telling.take(SHOWN).enumerate() {
         let from = headline::near(report, &from(one));
-        // Where the cause is not established, the error is all that the reader has.
-        let is_whole = at == 0 && finding.confidence == Confidence::Low;
-        let excerpt = brief::excerpt(&one.excerpt, if is_whole { usize::MAX } else { page.room(1) });
+        // The first one carries the cause; where that is not established, it is all that the reader has.
+        let room = match (at, finding.confidence) {
+            (0, Confidence::Low) => usize::MAX,
+            (0, Confidence::Medium) => page.room(4),
+            _ => page.room(1),
+        };
+        let excerpt = brief::excerpt(&one.excerpt, room);
         if 6 + display_width(&from) + display_width(&excerpt) <= page.width() {
             let colon = if excerpt.is_empty() { "" } else { ": " };
             page.hang(&[(Ink::Plain, "  "), (Ink::Dim, &format!("{from}{colon}"))], Ink::Plain, &excerpt);
