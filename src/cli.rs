@@ -30,23 +30,23 @@ const CAPTURE_TIME: Duration = Duration::from_secs(600);
 /// The time to wait (`--wait`) unless `--timeout` is given.
 const WAIT_TIME: Duration = Duration::from_secs(600);
 pub(crate) const ABOUT: &str = "\
-Finds the root cause when a Rook-Ceph cluster breaks, and says what to do.
+Finds the root cause when a Rook-Ceph cluster breaks, and shows how to fix it.
 
-Without a command it diagnoses the cluster of the current context, which only
-reads. Only fix, guard, publish and probe --create or --clean write to it.";
+With no command, runs a read-only diagnosis of the current context's cluster.
+Only fix, guard, publish and probe --create or --clean write to the cluster.";
 
 pub(crate) const EXIT_STATUS: &str = "\
 Exit status:
-  0  healthy                       64  wrong usage
-  1  a warning                     70  internal error
+  0  healthy                       64  usage error
+  1  warning                       70  internal error
   2  something is broken          130  interrupted
-  3  not everything could be seen, or the cluster or bundle could not be opened
-  4  a fix failed, or did not verify
-  5  a fix was not applied: declined, no --yes, or a guard";
+  3  some data could not be read, or the cluster or bundle could not be opened
+  4  a fix failed or could not be verified
+  5  a fix was not applied: declined, no --yes, or blocked by a guard";
 
 const COMPLETION_HELP: &str = "\
-kubectl rookdoctor <TAB>, in every shell that completes kubectl (kubectl 1.26 or
-later); the folder is any in PATH:
+kubectl rookdoctor <TAB>, in any shell with kubectl completion (kubectl 1.26 or
+later); any directory in PATH will do:
   kubectl rookdoctor completion kubectl > ~/.local/bin/kubectl_complete-rookdoctor
   chmod +x ~/.local/bin/kubectl_complete-rookdoctor
 
@@ -60,26 +60,26 @@ Shift-W in k9s, for `why`:
   kubectl rookdoctor completion k9s > ~/.config/k9s/plugins/rookdoctor.yaml";
 
 const PUBLISH_HELP: &str = "\
-What it writes, and nothing else:
-  the ConfigMap   report.json (bounded: a ConfigMap holds 1 MiB; what had to be left
-                  out is in the annotation rookdoctor.dev/left-out), summary.md, and
-                  told.json, the memory of what was told. One of this name without the
-                  label rookdoctor.dev/report=true is somebody else's and stays as it is.
-  Events          at the CephCluster: a Warning for each root cause that was not told
-                  before, a Normal one when it is gone. 20 of each at most in one run;
-                  none for what is new if the memory cannot be read.
+It writes only:
+  the ConfigMap   report.json (capped, as a ConfigMap holds 1 MiB; omissions are listed
+                  in the annotation rookdoctor.dev/left-out), summary.md, and told.json,
+                  which tracks what was already reported. An existing ConfigMap without
+                  the label rookdoctor.dev/report=true is never overwritten.
+  Events          on the CephCluster: a Warning for each new root cause, and a Normal
+                  Event when it is resolved. At most 20 of each per run; none for new
+                  root causes if told.json cannot be read.
 
-Exit status: 0 whenever all was published, however sick the cluster is (with --fail-on
-as for `diagnose`); 3 if something could not be published.";
+Exit status: 0 if everything was published, regardless of cluster health (with
+--fail-on, as for `diagnose`); 3 if something could not be published.";
 
 const WATCH_HELP: &str = "\
-On a terminal it shows a picture with a line for each stage; elsewhere it prints a
-line for each change, and with -o json a JSON object. A stage that takes longer than
-it usually does is diagnosed, and its root cause stands below it. --timeout has no
-limit here unless it is given.
+On a terminal, shows a live view with one line per stage. Otherwise prints one line
+per change, or one JSON object with -o json. A stage that takes longer than usual is
+diagnosed, and its root cause is shown below it. There is no timeout unless you set
+--timeout.
 
-Exit status: as for `diagnose`, of the cluster as it is at the end; at least 1 if a
-stage is unfinished when the time is over.";
+Exit status: as for `diagnose`, for the final state of the cluster; at least 1 if a
+stage is unfinished when the timeout expires.";
 
 const LAYOUT: &str = "\
 {about-with-newline}
@@ -112,50 +112,50 @@ impl Cli {
 
 #[derive(Clone, Debug, Subcommand)]
 pub enum Command {
-    /// Diagnose a cluster; the same as without a command
+    /// Diagnose a cluster (the default command)
     Diagnose,
-    /// Say why an object is not well: the same diagnosis, told from it
+    /// Explain why a pod, PVC, node or daemon is unhealthy
     Why {
-        /// A pod, a claim, a node or a daemon: web-0, pvc/data, shop/data, osd.3. -n is the namespace of pod and claim
+        /// A pod, PVC, node or daemon: web-0, pvc/data, shop/data, osd.3. -n is the pod or PVC namespace
         #[arg(value_name = "POD|PVC|NODE|DAEMON")]
         object: String,
     },
-    /// Follow a volume from the pod to the disks; or say who suffers when an OSD, a node or a pool goes
+    /// Trace a volume from pod to disks, or show the impact of losing an OSD, node or pool
     Trace {
-        /// data-0, pod/web-0, pvc/data-0, pv/NAME; or osd.7, node/NAME, pool/NAME. -n is the namespace of pod and claim
+        /// data-0, pod/web-0, pvc/data-0, pv/NAME; or osd.7, node/NAME, pool/NAME. -n is the pod or PVC namespace
         #[arg(value_name = "CLAIM|POD|OSD|NODE|POOL")]
         object: String,
     },
-    /// Follow a deployment, an upgrade, a node that returns, or data that recovers, until it is done
+    /// Follow a deployment, an upgrade, a node rejoining or data recovery until it completes
     #[command(after_help = WATCH_HELP)]
     Watch(Watch),
-    /// Say before whether you may: install Rook, apply manifests, stop a node, upgrade
+    /// Run pre-checks before you install Rook, apply manifests, take a node down or upgrade
     Preflight(Preflight),
-    /// Prove the storage network: from the running pods, who reaches whom, how fast, and with which packets
+    /// Test connectivity, latency and MTU of the storage network from running pods
     Probe(Probe),
-    /// List the available fixes; show, confirm, apply and verify one
+    /// List the available fixes, or show, confirm, apply and verify one
     Fix(Fix),
-    /// Mend what was allowed by name when nobody is there: watch, and apply those fixes
+    /// Watch the cluster and apply allowlisted fixes unattended
     Guard(Guard),
-    /// Record a cluster in a file that can be diagnosed anywhere (--bundle)
+    /// Capture a cluster in a bundle that can be diagnosed anywhere (--bundle)
     Capture(Capture),
-    /// Compare a cluster with an earlier recording or report
+    /// Compare a cluster with an earlier bundle or report
     Diff(Diff),
-    /// Serve a recorded cluster to kubectl and k9s, read-only
+    /// Serve a bundle to kubectl and k9s, read-only
     Serve(Serve),
     /// Diagnose, and write the report to a ConfigMap, Events and metrics
     #[command(after_help = PUBLISH_HELP)]
     Publish(Publish),
     /// Print the manifests that run `publish` on a schedule
     Manifests(Manifests),
-    /// Answer an agent: a server of the Model Context Protocol on standard input and output, which only reads
+    /// Run a read-only Model Context Protocol (MCP) server for agents on stdin and stdout
     Mcp,
     /// Print the roles that this tool needs, or check which permissions you lack (--check)
     Rbac(Rbac),
     /// Explain a check, an area, a Ceph health code or an error message, and how to fix it
     #[command(arg = message_flag())]
     Explain {
-        /// A check (NET007, nad-default-route), an area (NET), or a health code of Ceph (POOL_APP_NOT_ENABLED)
+        /// A check (NET007, nad-default-route), an area (NET), or a Ceph health code (POOL_APP_NOT_ENABLED)
         #[arg(value_name = "CODE|NAME|AREA", default_value = "", hide_default_value = true)]
         #[arg(required_unless_present = MESSAGE)]
         check: String,
@@ -163,32 +163,32 @@ pub enum Command {
     /// `explain --message`
     #[command(skip)]
     ExplainMessage { line: String },
-    /// Print an entry that accepts a finding until a date, for --suppressions
+    /// Print a --suppressions entry that suppresses a finding until a given date
     Suppress(Suppress),
     /// List all checks
     Checks {
-        /// Write the page of each check into this folder instead, as CODE.md
+        /// Write each check's page to this directory as CODE.md instead
         #[arg(long, value_name = "DIR")]
         pages: Option<PathBuf>,
     },
-    /// List the recorded clusters to try it on (--example)
+    /// List the built-in example clusters (--example)
     Examples,
     /// Print the JSON Schema of `-o json`
     Schema {
-        /// Of a diagnosis, or of the lines of `watch`
+        /// The output to describe: a diagnosis, or the lines that `watch` prints
         #[arg(value_name = "diagnose|watch", value_enum, default_value_t, hide_possible_values = true)]
         of: SchemaOf,
     },
     /// Print the version
     Version,
-    /// Print a completion script for a shell, or the plugins for k9s
+    /// Print a shell completion script, or the k9s plugins
     #[command(after_help = COMPLETION_HELP)]
     Completion {
-        /// The shell; kubectl for `kubectl rookdoctor <TAB>` in all of them; k9s for its plugins
+        /// A shell; kubectl for `kubectl rookdoctor <TAB>` in any shell; k9s for the k9s plugins
         #[arg(value_name = "SHELL")]
         shell: Shell,
     },
-    /// Answer kubectl: what may stand in the place of the last word
+    /// Print completions of the last word for kubectl
     #[command(hide = true)]
     Complete {
         #[arg(value_name = "WORD", trailing_var_arg = true, allow_hyphen_values = true)]
@@ -357,7 +357,7 @@ mod tests {
         for (line, own) in [("x fix history --help", "x fix history -o json"), ("x suppress --help", "--until <TIME>")]
         {
             let help = read(line).err().unwrap_or_default();
-            assert!(help.contains(own) && help.contains("Flags that name the cluster"), "{help}");
+            assert!(help.contains(own) && help.contains("Cluster and output flags"), "{help}");
             assert!(help.lines().count() < 30 && !help.contains("--kubeconfig"), "{help}");
         }
     }

@@ -12,111 +12,111 @@ use crate::publish::Place;
 use crate::publish::push::Gateway;
 use crate::rbac::manifests::Subject;
 
-/// Which permissions, and for whom. The namespaces are those of -n (rook-ceph unless given) and --operator-namespace.
+/// Flags of `rbac`. The namespaces come from -n (default: rook-ceph) and --operator-namespace.
 #[derive(Clone, Debug, Args)]
 #[command(next_help_heading = "Permissions")]
 pub struct Rbac {
-    /// Also what asking Ceph needs, pods/exec, as a role of its own: it reaches the keyrings in those pods
+    /// Add a role for querying Ceph (pods/exec); this gives access to the keyrings in those pods
     #[arg(long)]
     pub exec: bool,
-    /// Also what carrying plans out needs, as a role of its own; with --exec, because plans ask Ceph
+    /// Add a role for applying fixes; includes --exec, because fixes query Ceph
     #[arg(long)]
     pub fix: bool,
-    /// Also what `probe --create` needs, as a role of its own; with --exec, because it asks from inside its pods
+    /// Add a role for `probe --create`; includes --exec, because the tests run inside its pods
     #[arg(long)]
     pub probe: bool,
-    /// Nothing outside the namespaces of the cluster and its operator; says which checks are blind then
+    /// Grant access only to the cluster and operator namespaces, and list the checks that then cannot run
     #[arg(long)]
     pub namespace_only: bool,
-    /// Another namespace where Multus, whereabouts, Kube-OVN or CSI run (openshift-multus); may be repeated
+    /// Additional namespace where Multus, whereabouts, Kube-OVN or CSI runs (e.g. openshift-multus); may be repeated
     #[arg(long, value_name = "NAMESPACE", conflicts_with = "namespace_only")]
     pub also: Vec<String>,
-    /// Bind the roles, too: user:NAME, group:NAME or serviceaccount:NAMESPACE:NAME; may be repeated
+    /// Also bind the roles to user:NAME, group:NAME or serviceaccount:NAMESPACE:NAME; may be repeated
     #[arg(long, value_name = "KIND:NAME")]
     pub subject: Vec<Subject>,
-    /// Print no roles: ask the server what you lack of them, and say which checks that blinds
+    /// Instead of printing roles, list the permissions you lack and the checks that cannot run without them
     #[arg(long, conflicts_with = "subject")]
     pub check: bool,
 }
 
-/// Which finding, why, and for how long. Prints the entry, and writes nothing.
+/// Flags of `suppress`, which prints the entry and writes nothing.
 #[derive(Clone, Debug, Args)]
 #[command(next_help_heading = "Suppression")]
 pub struct Suppress {
-    /// The id of a finding (`-o json`), or a code or name with a pattern for its object; without one, of any object
+    /// A finding id (`-o json`), or a check code or name with an object pattern (default: any object)
     #[arg(value_name = "CODE[/OBJECT]")]
     pub finding: String,
-    /// Why this may be
+    /// Reason for the suppression
     #[arg(long, value_name = "TEXT")]
     pub reason: String,
-    /// Until when: a date (2026-01-31, to its end in UTC), a time (2026-01-31T18:00:00Z), or never
+    /// Expiry: a date (2026-01-31, to the end of that day in UTC), a time (2026-01-31T18:00:00Z), or never
     #[arg(long, value_name = "TIME", value_parser = crate::suppress::until)]
     pub until: crate::suppress::Until,
-    /// Who says so
+    /// Author of the suppression
     #[arg(long, value_name = "NAME")]
     pub by: Option<String>,
 }
 
-/// What may be done? Without any of these: may Rook be installed in this cluster?
+/// Flags of `preflight`. With none, it checks whether Rook can be installed in this cluster.
 #[derive(Clone, Debug, Args)]
 #[command(next_help_heading = "Preflight")]
 pub struct Preflight {
-    /// Manifests that are not applied yet: a file, a folder, or - for standard input; may be repeated
+    /// Manifests to check before applying: a file, a directory, or - for stdin; may be repeated
     #[arg(short, long, value_name = "PATH")]
     pub filename: Vec<PathBuf>,
-    /// Ask no cluster: judge the files by themselves
+    /// Check the files on their own, without querying a cluster
     #[arg(long, requires = "filename")]
     pub alone: bool,
-    /// A node that is to go down
+    /// Node that you plan to take down
     #[arg(long, value_name = "NAME", conflicts_with_all = ["filename", "to"])]
     pub node: Option<String>,
-    /// A release to upgrade to: rook=VERSION or ceph=IMAGE; may be given for both
+    /// Version to upgrade to: rook=VERSION or ceph=IMAGE; may be given once for each
     #[arg(long, value_name = "PRODUCT=RELEASE", conflicts_with = "filename")]
     pub to: Vec<To>,
 }
 
-/// From where to ask. Without any of these from the pods that run already, and nothing is created.
+/// Flags of `probe`. With none, it tests from existing pods and creates nothing.
 #[derive(Clone, Debug, Args)]
 #[command(next_help_heading = "Probe")]
 pub struct Probe {
-    /// Make short-lived pods on the storage nodes and ask from them: before Rook is installed, or where no daemon runs
+    /// Test from temporary pods on the storage nodes: before Rook is installed, or where no daemon runs
     #[arg(long)]
     pub create: bool,
-    /// The manifest of a CephCluster that is not applied yet; may be repeated
+    /// CephCluster manifest that has not been applied yet; may be repeated
     #[arg(short, long, value_name = "PATH", requires = "create")]
     pub filename: Vec<PathBuf>,
-    /// Create nothing: show what would be made (client), or have the server check it too (server)
+    /// Create nothing: show what would be created (client), or also validate it on the server (server)
     #[arg(long, value_name = "MODE", value_enum, num_args = 0..=1, require_equals = true,
         default_missing_value = "client", requires = "create")]
     pub dry_run: Option<DryRun>,
-    /// Do not ask before pods are made or taken away
+    /// Do not prompt before creating or deleting pods
     #[arg(short, long)]
     pub yes: bool,
-    /// Take away what a probe left that was killed
+    /// Delete what a killed probe left behind
     #[arg(long, conflicts_with = "create")]
     pub clean: bool,
 }
 
-/// Where the result goes.
+/// Flags of `publish`.
 #[derive(Clone, Debug, Args)]
 #[command(next_help_heading = "Publication")]
 pub struct Publish {
-    /// The ConfigMap for the report; without a namespace in that of the pod, or of the context
+    /// ConfigMap for the report; the namespace defaults to that of the pod or the context
     #[arg(long, value_name = "[NAMESPACE/]NAME", default_value = crate::publish::NAME)]
     pub configmap: Place,
-    /// Also write the metrics to this file, for the textfile collector of Prometheus' node exporter
+    /// Also write the metrics to this file, for the node exporter's textfile collector
     #[arg(long, value_name = "PATH")]
     pub metrics_file: Option<PathBuf>,
-    /// Also push the metrics to this Pushgateway: http(s)://HOST[:PORT], or with a path /metrics/job/… of your own
+    /// Also push the metrics to this Pushgateway: http(s)://HOST[:PORT], optionally with your own /metrics/job/… path
     #[arg(long, value_name = "URL")]
     pub push: Option<Gateway>,
 }
 
-/// What runs, where, and what it may do. The namespace of the CephCluster is that of -n (rook-ceph unless given).
+/// Flags of `manifests`. The CephCluster's namespace comes from -n (default: rook-ceph).
 #[derive(Clone, Debug, Args)]
 #[command(next_help_heading = "Manifests")]
 pub struct Manifests {
-    /// The namespace that it runs in; that of the CephCluster unless given
+    /// Namespace to run in; defaults to the CephCluster's
     #[arg(long, value_name = "NAMESPACE")]
     pub into: Option<String>,
     /// Also print this Namespace
@@ -125,35 +125,35 @@ pub struct Manifests {
     /// Schedule in cron syntax
     #[arg(long, value_name = "CRON", default_value = "*/15 * * * *", value_parser = schedule)]
     pub schedule: String,
-    /// The image, as made of .ci/Containerfile
+    /// Container image, built from .ci/Containerfile
     #[arg(long, value_name = "IMAGE", default_value = concat!("rookdoctor:", env!("CARGO_PKG_VERSION")))]
     pub image: String,
-    /// Also let it ask Ceph: pods/exec, which reaches the keyrings in those pods
+    /// Also allow querying Ceph (pods/exec); this gives access to the keyrings in those pods
     #[arg(long)]
     pub exec: bool,
-    /// Another namespace where Multus, whereabouts, Kube-OVN or CSI run (openshift-multus); may be repeated
+    /// Additional namespace where Multus, whereabouts, Kube-OVN or CSI runs (e.g. openshift-multus); may be repeated
     #[arg(long, value_name = "NAMESPACE")]
     pub also: Vec<String>,
     /// Push the metrics to this Pushgateway
     #[arg(long, value_name = "URL")]
     pub push: Option<Gateway>,
-    /// Write the metrics to this folder of --node, which its node exporter reads (a hostPath)
+    /// Write the metrics to this directory (a hostPath) on --node, for its node exporter
     #[arg(long, value_name = "PATH", requires = "node")]
     pub textfile_folder: Option<String>,
-    /// The node that it runs on then
+    /// Node to run on, with --textfile-folder
     #[arg(long, value_name = "NAME", requires = "textfile_folder")]
     pub node: Option<String>,
-    /// The port on which the API server itself listens
+    /// Port that the API server itself listens on
     #[arg(long, value_name = "N", default_value_t = 6443)]
     pub api_port: u16,
-    /// The PriorityClass of the pod
+    /// PriorityClass of the pod
     #[arg(long, value_name = "NAME")]
     pub priority_class: Option<String>,
-    /// Print what mends these findings when nobody is there instead: a Deployment that runs `guard`, and what it may do
+    /// Print a `guard` Deployment and its roles instead, to fix these findings unattended
     #[arg(long, value_name = "CODE", value_delimiter = ',',
         conflicts_with_all = ["alerts", "dashboard", "exec", "schedule", "textfile_folder"])]
     pub guard: Vec<String>,
-    /// With --guard: it may change nothing, and only tells what it would do
+    /// With --guard: change nothing, only report what would be done
     #[arg(long, requires = "guard")]
     pub dry_run: bool,
     #[command(flatten)]
@@ -161,30 +161,30 @@ pub struct Manifests {
     /// Print a PrometheusRule instead: alerts that name the root cause, for metrics of this --schedule
     #[arg(long, conflicts_with_all = ["dashboard", "kustomize"])]
     pub alerts: bool,
-    /// Print a Grafana dashboard instead, to be imported
+    /// Print a Grafana dashboard to import instead
     #[arg(long, conflicts_with = "kustomize")]
     pub dashboard: bool,
-    /// Write a file for each object and a kustomization.yaml into this new folder instead
+    /// Write one file per object and a kustomization.yaml to this new directory instead
     #[arg(long, value_name = "DIR")]
     pub kustomize: Option<PathBuf>,
 }
 
-/// What may be mended, and how carefully.
+/// Flags of `guard`.
 #[derive(Clone, Debug, Args)]
 #[command(next_help_heading = "Guard")]
 pub struct Guard {
-    /// The checks whose findings it may mend, by code or name: OVN007,NET002
+    /// Checks whose findings may be fixed, by code or name: OVN007,NET002
     #[arg(id = "guard", long = "allow", value_name = "CODE", value_delimiter = ',', required = true)]
     pub allow: Vec<String>,
-    /// Change nothing: only tell what would be done
+    /// Change nothing: only report what would be done
     #[arg(long)]
     pub dry_run: bool,
     #[command(flatten)]
     pub care: Care,
-    /// Write metrics to this file, for the textfile collector of Prometheus' node exporter
+    /// Write metrics to this file, for the node exporter's textfile collector
     #[arg(long, value_name = "PATH")]
     pub metrics_file: Option<PathBuf>,
-    /// Push metrics to this Pushgateway: http(s)://HOST[:PORT], or with a path /metrics/job/… of your own
+    /// Push metrics to this Pushgateway: http(s)://HOST[:PORT], optionally with your own /metrics/job/… path
     #[arg(long, value_name = "URL")]
     pub push: Option<Gateway>,
 }
@@ -192,16 +192,16 @@ pub struct Guard {
 /// The policy of a guard.
 #[derive(Clone, Debug, Args)]
 pub struct Care {
-    /// How long a fault must have stood
+    /// How long a fault must persist before it is fixed
     #[arg(long, value_name = "TIME", default_value = "5m", value_parser = span, requires = "guard")]
     pub after: Duration,
-    /// The time from one fix to the next, at least
+    /// Minimum interval between fixes
     #[arg(long, value_name = "TIME", default_value = "15m", value_parser = span, requires = "guard")]
     pub every: Duration,
-    /// Fixes within 24 hours, at most
+    /// Maximum number of fixes in 24 hours
     #[arg(long, value_name = "N", default_value_t = 3, requires = "guard")]
     pub per_day: usize,
-    /// Only in this part of the day, in UTC: 22:00-06:00
+    /// Apply fixes only in this time window, in UTC: 22:00-06:00
     #[arg(long, value_name = "HH:MM-HH:MM", default_value_t = Hours::ALL_DAY, requires = "guard")]
     pub hours: Hours,
 }
@@ -221,45 +221,45 @@ pub enum SchemaOf {
     Watch,
 }
 
-/// How long to watch.
+/// Flags of `watch`.
 #[derive(Clone, Debug, Args)]
 #[command(next_help_heading = "Watch")]
 pub struct Watch {
-    /// Go on when nothing is on its way: wait for what begins, until --timeout or Ctrl-C
+    /// Keep watching when nothing is in progress, until --timeout or Ctrl-C
     #[arg(short, long)]
     pub follow: bool,
 }
 
-/// What to serve, and where.
+/// Flags of `serve`.
 #[derive(Clone, Debug, Args)]
 #[command(next_help_heading = "Serve")]
 pub struct Serve {
-    /// The recorded cluster: whatever --bundle takes
+    /// Bundle to serve: anything that --bundle accepts
     #[arg(value_name = "BUNDLE")]
     pub recording: Option<PathBuf>,
-    /// The port on 127.0.0.1; 0 for any that is free
+    /// Port to listen on at 127.0.0.1; 0 picks a free port
     #[arg(long, value_name = "N", default_value_t = 0)]
     pub port: u16,
-    /// Write the kubeconfig there, instead of to standard output
+    /// Write the kubeconfig to this file instead of stdout
     #[arg(short, long, value_name = "KUBECONFIG")]
     pub file: Option<PathBuf>,
 }
 
-/// What to fix, and how far to go.
+/// Flags of `fix`.
 #[derive(Clone, Debug, Args)]
 #[command(args_conflicts_with_subcommands = true, next_help_heading = "Fix")]
 pub struct Fix {
-    /// What to fix: a code or name (OVN007, stale-after-reboot), or the id of a finding; without it, the fixes at hand
+    /// A check code or name (OVN007, stale-after-reboot), or a finding id; omit it to list the available fixes
     #[arg(value_name = "CODE|NAME|ID")]
     pub check: Option<String>,
-    /// Only the finding about this object
+    /// Fix only the finding for this object
     #[arg(long, value_name = "KIND/NAME", requires = "check")]
     pub object: Option<String>,
-    /// Change nothing: show what would be done (client), or have the server check it too (server)
+    /// Change nothing: show what would be done (client), or also validate it on the server (server)
     #[arg(long, value_name = "MODE", value_enum, num_args = 0..=1, require_equals = true,
         default_missing_value = "client", requires = "check")]
     pub dry_run: Option<DryRun>,
-    /// Do not ask; never covers what cannot be taken back
+    /// Do not prompt for confirmation; never applies to irreversible changes
     #[arg(short, long)]
     pub yes: bool,
     /// Print the plan as a shell script instead of applying it
@@ -269,32 +269,32 @@ pub struct Fix {
     pub action: Option<FixAction>,
 }
 
-/// What to record, and where.
+/// Flags of `capture`.
 ///
-/// Reads only: no pod is created, no Secret is read. The recording is read by `--bundle`, here and on any other
-/// machine, and says what the cluster said.
+/// Read-only: creates no pods and reads no Secrets. `--bundle` reads the bundle on any machine, and gives the same
+/// diagnosis as the live cluster did.
 #[derive(Clone, Debug, Args)]
 #[command(next_help_heading = "Capture")]
 pub struct Capture {
-    /// Where to: a .tar.gz, .tgz or .tar, any other name for a folder, or - for standard output; by default a
-    /// .tar.gz in this folder, named after the cluster and the time
+    /// Output path: a .tar.gz, .tgz or .tar, any other name for a directory, or - for stdout; defaults to a .tar.gz
+    /// in the current directory, named after the cluster and the time
     #[arg(short, long, value_name = "PATH")]
     pub file: Option<PathBuf>,
-    /// Also what a person wants to see: every object of Rook, CSI, Multus and Kube-OVN, logs of all containers
-    /// around them (of each 20,000 lines or 4 MiB, of all 512 MiB), all that Ceph tells; 2 GiB at most
+    /// Also capture data for manual review: all Rook, CSI, Multus and Kube-OVN objects, logs of all related
+    /// containers (20,000 lines or 4 MiB each, 512 MiB in total), and all Ceph output; 2 GiB at most
     #[arg(long)]
     pub all: bool,
-    /// With --all: how far back logs go, beyond the 2,000 lines of each that a diagnosis reads
+    /// With --all: how far back to collect logs, beyond the 2,000 lines per log that a diagnosis reads
     #[arg(long, value_name = "TIME", default_value = "24h", value_parser = duration)]
     pub since: Duration,
-    /// Also replace the names of hosts, namespaces and users, and addresses; the name mapping is saved next to the
+    /// Also replace addresses and the names of hosts, namespaces and users; the name mapping is saved next to the
     /// file: keep it private
     #[arg(long)]
     pub anonymize: bool,
-    /// For a public issue: with --anonymize, and with the report beside it as Markdown (.md), to be pasted
+    /// For a public issue: implies --anonymize, and also writes a Markdown report (.md) to paste
     #[arg(long)]
     pub for_issue: bool,
-    /// Put the recording in the place of an older one
+    /// Overwrite an existing bundle
     #[arg(long)]
     pub overwrite: bool,
 }
@@ -307,34 +307,34 @@ pub enum DryRun {
 
 #[derive(Clone, Debug, Subcommand)]
 pub enum FixAction {
-    /// List the fixes of the past
+    /// List past fixes
     History,
-    /// Take back what a fix changed
+    /// Roll back the changes made by a fix
     Undo {
-        /// The fix, by its id or the beginning of it
+        /// Id of the fix, or a prefix of it
         id: String,
-        /// Do not ask
+        /// Do not prompt for confirmation
         #[arg(short, long)]
         yes: bool,
     },
-    /// Take the steps that a fix still has to take
+    /// Run the remaining steps of an unfinished fix
     Finish {
-        /// The fix, by its id or the beginning of it
+        /// Id of the fix, or a prefix of it
         id: String,
-        /// Do not ask
+        /// Do not prompt for confirmation
         #[arg(short, long)]
         yes: bool,
     },
 }
 
-/// Two looks at a cluster. The exit status tells of what came or got worse.
+/// Arguments of `diff`. The exit status reflects findings that are new or worse.
 #[derive(Clone, Debug, Args)]
 #[command(next_help_heading = "Comparison")]
 pub struct Diff {
-    /// The earlier look: a bundle, or a report that `-o json` or `-o yaml` printed (- for standard input)
+    /// Earlier state: a bundle, or a report from `-o json` or `-o yaml` (- for stdin)
     #[arg(value_name = "OLD")]
     pub old: PathBuf,
-    /// The later look; without it, the live cluster
+    /// Later state; defaults to the live cluster
     #[arg(value_name = "NEW")]
     pub new: Option<PathBuf>,
 }

@@ -58,7 +58,7 @@ pub(super) fn shortened(command: Command) -> Command {
     };
     let program = command.get_bin_name().unwrap_or_default().to_owned();
     let after = examples("rookdoctor", &program);
-    let after = format!("{after}\n\nAll flags and the exit status: {program} diagnose --help");
+    let after = format!("{after}\n\nAll flags and exit codes: {program} diagnose --help");
     command.mut_args(rare).after_help(after).mut_subcommands(|sub| with_own_flags(sub, &shared, &program))
 }
 
@@ -71,7 +71,7 @@ fn with_own_flags(command: Command, shared: &[Arg], program: &str) -> Command {
     }
     let own = command.get_after_help().map(ToString::to_string);
     let examples = Some(examples(command.get_name(), program)).filter(|text| !text.is_empty());
-    let more = format!("Flags that name the cluster and the output: {program} diagnose --help");
+    let more = format!("Cluster and output flags: {program} diagnose --help");
     let after: Vec<String> = own.into_iter().chain(examples).chain([more]).collect();
     command
         .help_template(super::LAYOUT)

@@ -16,22 +16,22 @@ use crate::screen::{Color, Screen};
 #[derive(Clone, Args)]
 #[command(next_help_heading = "Cluster")]
 pub struct Source {
-    /// Only CephClusters in this namespace; by default in all
+    /// Only CephClusters in this namespace (default: all namespaces)
     #[arg(short, long, global = true, value_name = "NAME")]
     pub namespace: Option<String>,
-    /// CephClusters of all namespaces (the default)
+    /// CephClusters in all namespaces (the default)
     #[arg(short = 'A', long, global = true)]
     pub all_namespaces: bool,
-    /// Only the CephCluster of this name
+    /// Only the CephCluster with this name
     #[arg(long, global = true, value_name = "NAME")]
     pub cluster_name: Option<String>,
-    /// The namespace of the Rook operator; found by itself otherwise
+    /// Namespace of the Rook operator (default: auto-detected)
     #[arg(long, global = true, value_name = "NAME")]
     pub operator_namespace: Option<String>,
-    /// Diagnose a recorded cluster: a folder, an archive, or pasted outputs (- for standard input)
+    /// Diagnose a bundle: a directory, an archive, or pasted command output (- for stdin)
     #[arg(long, global = true, value_name = "PATH")]
     pub bundle: Option<PathBuf>,
-    /// Time for the whole run (30s, 2m; 0 for no limit; with `capture` and --wait 10m); what is not read by then is unknown
+    /// Overall timeout (30s, 2m; 0 for none; 10m for `capture` and --wait); data not read in time is unknown
     #[arg(long, global = true, value_name = "TIME", default_value = "60s", value_parser = duration)]
     pub timeout: Duration,
 
@@ -73,58 +73,58 @@ impl Source {
 #[derive(Clone, Default, Args)]
 #[command(next_help_heading = "Connection")]
 pub struct Connection {
-    /// Path of the kubeconfig
+    /// Path to the kubeconfig file
     #[arg(long, global = true, value_name = "PATH")]
     pub kubeconfig: Option<PathBuf>,
-    /// The context of the kubeconfig
+    /// Kubeconfig context to use
     #[arg(long, global = true, value_name = "NAME")]
     pub context: Option<String>,
-    /// Several contexts at once, with commas: a report of each, and a table of all. Only for `diagnose`
+    /// Comma-separated contexts to diagnose at once: one report each, plus a summary table. `diagnose` only
     #[arg(long, global = true, value_name = "LIST", value_delimiter = ',')]
     pub contexts: Vec<String>,
-    /// The cluster of the kubeconfig
+    /// Kubeconfig cluster to use
     #[arg(long, global = true, value_name = "NAME")]
     pub cluster: Option<String>,
-    /// The user of the kubeconfig
+    /// Kubeconfig user to use
     #[arg(long, global = true, value_name = "NAME")]
     pub user: Option<String>,
     /// Address of the API server
     #[arg(short, long, global = true, value_name = "URL")]
     pub server: Option<String>,
-    /// Certificate authority of the API server
+    /// CA certificate file for the API server
     #[arg(long, global = true, value_name = "PATH")]
     pub certificate_authority: Option<PathBuf>,
-    /// Name that the API server's certificate is checked against
+    /// Server name to verify the API server's certificate against
     #[arg(long, global = true, value_name = "NAME")]
     pub tls_server_name: Option<String>,
-    /// Do not check the API server's certificate
+    /// Do not verify the API server's certificate
     #[arg(long, global = true)]
     pub insecure_skip_tls_verify: bool,
     /// Client certificate for TLS
     #[arg(long, global = true, value_name = "PATH")]
     pub client_certificate: Option<PathBuf>,
-    /// Its key
+    /// Client key for TLS
     #[arg(long, global = true, value_name = "PATH")]
     pub client_key: Option<PathBuf>,
     /// Bearer token
     #[arg(long, global = true, value_name = "TOKEN")]
     pub token: Option<String>,
-    /// User name for basic authentication
+    /// Username for basic authentication
     #[arg(long, global = true, value_name = "NAME")]
     pub username: Option<String>,
     /// Password for basic authentication
     #[arg(long, global = true, value_name = "PASSWORD")]
     pub password: Option<String>,
-    /// Act as this user
+    /// User to impersonate
     #[arg(long = "as", global = true, value_name = "USER")]
     pub as_user: Option<String>,
-    /// Act as the user of this UID
+    /// UID to impersonate
     #[arg(long, global = true, value_name = "UID")]
     pub as_uid: Option<String>,
-    /// Act as a member of this group; may be repeated
+    /// Group to impersonate; may be repeated
     #[arg(long, global = true, value_name = "GROUP")]
     pub as_group: Vec<String>,
-    /// Time for one request (10s; 0 for the default)
+    /// Timeout for a single request (10s; 0 for the default)
     #[arg(long, global = true, value_name = "TIME", value_parser = duration)]
     pub request_timeout: Option<Duration>,
 }
@@ -133,19 +133,19 @@ pub struct Connection {
 #[derive(Clone, Args)]
 #[command(next_help_heading = "Diagnosis")]
 pub struct Choice {
-    /// Try it on a recorded cluster; `examples` lists them
+    /// Use a built-in example cluster; `examples` lists them
     #[arg(long, global = true, value_name = "NAME")]
     pub example: Option<String>,
-    /// Only these checks: codes, names or areas, with commas
+    /// Run only these checks: comma-separated codes, names or areas
     #[arg(long, global = true, value_name = "LIST", value_delimiter = ',')]
     pub only: Vec<String>,
-    /// Not these checks
+    /// Skip these checks
     #[arg(long, global = true, value_name = "LIST", value_delimiter = ',')]
     pub skip: Vec<String>,
-    /// Repeat until the cluster is healthy or --timeout is over
+    /// Repeat until the cluster is healthy or --timeout expires
     #[arg(long, global = true)]
     pub wait: bool,
-    /// File of accepted findings, in addition to the cluster's ConfigMap rookdoctor-suppressions
+    /// Suppressions file, in addition to the cluster's ConfigMap rookdoctor-suppressions
     #[arg(long, global = true, value_name = "PATH")]
     pub suppressions: Option<PathBuf>,
     /// Directory of your own facts in YAML, in addition to the built-in ones
@@ -153,13 +153,13 @@ pub struct Choice {
     // Accepts an empty value, so that an empty variable counts as unset.
     #[arg(value_parser = OsStringValueParser::new().map(PathBuf::from), value_hint = ValueHint::DirPath)]
     pub knowledge: Option<PathBuf>,
-    /// The lowest severity that sets the exit status: warning (default), critical, never
+    /// Lowest severity that affects the exit status: warning (default), critical, never
     #[arg(long, global = true, value_name = "SEVERITY", hide_possible_values = true)]
     pub fail_on: Option<FailOn>,
-    /// Also print a timeline: events, restarts, boots, health and log lines, and where the trouble began
+    /// Also print a timeline: events, restarts, boots, health and log lines, and where the problem began
     #[arg(long, global = true)]
     pub timeline: bool,
-    /// Run no commands in pods: Ceph is not asked, and its health is what the CephCluster says
+    /// Do not exec into pods: Ceph is not queried, and its health comes from the CephCluster status
     #[arg(long, global = true)]
     pub no_exec: bool,
 }
@@ -170,19 +170,19 @@ pub struct Output {
     /// Output format: human, json, yaml, and for a diagnosis markdown, html, junit, prometheus, sarif
     #[arg(short, long, global = true, value_name = "FORMAT", value_enum, default_value_t, hide_possible_values = true)]
     pub output: Format,
-    /// Write to this file instead
+    /// Write to this file instead of stdout
     #[arg(long, global = true, value_name = "PATH")]
     pub output_file: Option<PathBuf>,
-    /// Language of the report: en or zh (Simplified Chinese); by default that of the locale
+    /// Report language: en or zh (Simplified Chinese); defaults to the locale
     #[arg(long, global = true, value_name = "LANGUAGE", value_enum, hide_possible_values = true)]
     pub lang: Option<Lang>,
     /// Show everything: all evidence, all consequences, every check, tables of devices and ports
     #[arg(short, long, global = true)]
     pub verbose: bool,
-    /// Only the verdict, in one line
+    /// Print only a one-line verdict
     #[arg(short, long, global = true)]
     pub quiet: bool,
-    /// When to use colours
+    /// When to use color
     #[arg(long, global = true, value_name = "WHEN", value_enum, default_value_t)]
     pub color: Color,
 }
@@ -195,11 +195,11 @@ pub enum Format {
     Yaml,
     /// For tickets and chat
     Markdown,
-    /// For tickets and a browser: one page with everything in it
+    /// For tickets and browsers: one self-contained page
     Html,
-    /// For CI systems: a suite for each area
+    /// For CI systems: one test suite per area
     Junit,
-    /// For the textfile collector of Prometheus' node exporter
+    /// For the node exporter's textfile collector
     Prometheus,
     /// For code-scanning views
     Sarif,
@@ -243,8 +243,8 @@ pub enum Shell {
     Fish,
     /// For `kubectl-rookdoctor` in PowerShell
     Powershell,
-    /// For `kubectl rookdoctor`, in every shell that completes kubectl
+    /// For `kubectl rookdoctor`, in any shell with kubectl completion
     Kubectl,
-    /// For k9s: plugins that say why the selected pod, claim or node is not well
+    /// For k9s: plugins that explain why the selected pod, PVC or node is unhealthy
     K9s,
 }

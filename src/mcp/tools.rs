@@ -11,23 +11,23 @@ use serde_json::{Map, Value, json};
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema)]
 #[serde(default)]
 pub(crate) struct Arguments {
-    /// Path of a recorded cluster to read instead of a live one: a support bundle, a must-gather, a capture, or a text
-    /// with pasted outputs
+    /// Path to a bundle to read instead of a live cluster: a support bundle, a must-gather, a capture, or a text file
+    /// of pasted command output
     #[schemars(with = "String")]
     pub bundle: Option<PathBuf>,
-    /// Context of the kubeconfig, for a live cluster that is not the usual one
+    /// Kubeconfig context, for a live cluster other than the default one
     #[schemars(with = "String")]
     pub context: Option<String>,
     /// Only CephClusters in this namespace
     #[schemars(with = "String")]
     pub namespace: Option<String>,
-    /// A pod, claim, node or daemon: web-0, shop/web-0, pvc/shop/data, node/w1, osd.3
+    /// A pod, PVC, node or daemon: web-0, shop/web-0, pvc/shop/data, node/w1, osd.3
     pub object: String,
-    /// The code or name of a check, such as OVN007, or a health code of Ceph, such as POOL_APP_NOT_ENABLED
+    /// The code or name of a check, such as OVN007, or a Ceph health code, such as POOL_APP_NOT_ENABLED
     pub code: String,
-    /// The finding to plan for: a code, or an id as `diagnose` gives it
+    /// The finding to plan for: a code, or an id returned by `diagnose`
     pub finding: String,
-    /// The longer answer
+    /// Return the detailed response
     pub full: bool,
 }
 
@@ -59,16 +59,16 @@ impl Tool {
     pub fn about(self) -> &'static str {
         match self {
             Self::Diagnose => {
-                "Find the root causes of what is wrong in a Rook-Ceph cluster: cause, evidence, remedy, and what could not \
-                 be seen. Start here."
+                "Find the root causes of problems in a Rook-Ceph cluster: cause, evidence, remedy, and what could not \
+                 be read. Start here."
             }
-            Self::Why => "Say why one pod, claim, node or Ceph daemon is not well, from the root cause down to it.",
+            Self::Why => "Explain why a pod, PVC, node or Ceph daemon is unhealthy, starting from the root cause.",
             Self::Explain => {
-                "The page of a check: what it looks at, why it matters, how to confirm it by hand, how to fix it."
+                "Show a check's documentation: what it inspects, why it matters, how to confirm it by hand and fix it."
             }
-            Self::Timeline => "What happened in the cluster, in order, and where the present trouble began.",
+            Self::Timeline => "List what happened in the cluster, in order, and where the current problem began.",
             Self::Plan => {
-                "The plan of a fix, as a dry run: steps, commands, risks, and what stands against it now. Nothing is \
+                "Show a fix plan as a dry run: steps, commands, risks, and current blockers. Nothing is \
                  changed; a person applies it with `kubectl rookdoctor fix`."
             }
         }
@@ -101,7 +101,7 @@ impl Tool {
         };
         let mut properties: Map<String, Value> = names.map(property).collect();
         if let Some(namespace) = properties.get_mut("namespace").filter(|_| self == Self::Why) {
-            namespace["description"] = "Namespace of the pod or claim".into();
+            namespace["description"] = "Namespace of the pod or PVC".into();
         }
         let schema = json!({"type": "object", "properties": properties, "required": needs,
             "additionalProperties": false});

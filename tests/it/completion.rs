@@ -250,7 +250,7 @@ fn the_man_page_tells_of_every_command_and_flag() {
             assert!(page.contains(&format!("fB--{long}fR")), "--{long}");
         }
     }
-    assert!(page.contains(".SH \"EXIT STATUS\"") && page.contains("wrong usage"));
+    assert!(page.contains(".SH \"EXIT STATUS\"") && page.contains("usage error"));
     let heads = page.lines().filter(|line| line.starts_with(".TH ")).count();
     assert_eq!(heads, 1);
 }
